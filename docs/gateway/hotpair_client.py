@@ -25,6 +25,7 @@ _SILENCE_S = 3.0  # A gateway sends at least one packet a second.
 _LOGIN_S = 15.0
 _QUERY_S = 15.0  # The gateway gives a query up after 10 s.
 _RETRY_S = 0.1
+_MAX_POSTPONED = 100_000
 _NO_CHECKSUM = -1
 _WOULD_BLOCK = (BlockingIOError, ssl.SSLWantReadError, ssl.SSLWantWriteError)
 
@@ -255,6 +256,9 @@ class Client:
     def _ask(self, kind: bytes, query: bytes, timeout: float) -> tuple[bytes, Position]:
         if len(query) > MAX_QUERY_LENGTH:
             raise ValueError(f"A query has at most {MAX_QUERY_LENGTH} bytes.")
+        is_behind = self._connection and len(self._connection.postponed) > _MAX_POSTPONED
+        if is_behind and not self.next_operation:
+            raise RuntimeError("Too many outputs are waiting. Call receive or seek between queries.")
         self._last_query += 1
         deadline = time.monotonic() + timeout
         while time.monotonic() < deadline:

@@ -122,7 +122,11 @@ record GatewayConfig(
 
   /** Returns the target to which a user's positions refer, or null if the user may not query. */
   @Nullable UserTarget queryTargetOf(String user) {
-    return queryUsers.containsKey(user) ? queryUsers.get(user).orElse(users.get(user)) : null;
+    UserTarget own = queryUsers.containsKey(user) ? users.get(user) : null;
+    // A subscriber logs in with its positions, so they must be of its own outputs.
+    return own != null && own.kind() == UserTarget.Kind.SESSION
+        ? queryUsers.get(user).orElse(own)
+        : own;
   }
 
   boolean isOfStream(String user) {

@@ -137,6 +137,11 @@ final class QueryRelay {
     return ids.isEmpty();
   }
 
+  /** Returns whether the client has sent no query for as long as a query may take. */
+  boolean isUnused() {
+    return isEmpty() && clock.nanoTime() - deadlineNs > 0;
+  }
+
   /** Returns whether a query waits for the session to open, or to have room. */
   boolean isWaiting() {
     return isWaiting;

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a subscriber's queries in an anonymous session, which opens at the first permitted query.
+ * An unused session is closed, because it would take a trader's place under the cluster's limit.
  * The loss of that session does not disturb the subscription.
  */
 final class SubscriberQueries implements QueryRelay.Listener, AutoCloseable {
@@ -52,7 +53,7 @@ final class SubscriberQueries implements QueryRelay.Listener, AutoCloseable {
     int work = session.poll();
     queries.expire(session);
     // A waiting query must be refused first, or it would open one refused session after another.
-    if (loss != null && !queries.isWaiting()) {
+    if ((loss != null || queries.isUnused()) && !queries.isWaiting()) {
       close();
     }
     return work;

@@ -112,6 +112,10 @@ class GatewayQueriesTest extends GatewayFixture {
       bob.close();
       gateway.awaitLogged("is disconnected");
       assertEquals("K 0", md.ask('P', SHORT));
+
+      gateway.advance(QueryRelay.TIMEOUT_NS);
+      gateway.status();
+      gateway.open("bob", 1); // the unused session has made room
     }
   }
 

@@ -13,9 +13,11 @@ import io.hotpair.engine.client.FollowerContext;
 import io.hotpair.engine.client.NotAppliedException;
 import io.hotpair.engine.client.Output;
 import io.hotpair.engine.client.OutputListener;
+import io.hotpair.engine.client.QueryPosition;
 import io.hotpair.engine.client.Response;
 import io.hotpair.samples.LateSubscriber;
 import io.hotpair.testing.Await;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -166,5 +168,31 @@ class AsyncSubscriptionTest implements OutputListener {
         CompletionException.class,
         pair.client().queryWithPosition("typo", ENTRY, TIMEOUT)::join,
         "there is no stream 'typo'. The streams are [entries]");
+  }
+
+  @Test
+  void shouldRefuseAStartThatDoesNotFitTheState() {
+    AsyncClient client = pair.client();
+    QueryPosition position =
+        client.queryWithPosition(LedgerService.OWNER, ENTRY, TIMEOUT).join().position();
+    assertFails(
+        IllegalStateException.class,
+        () -> client.subscribe(ofOwner().owner(8).after(position)),
+        "the same stream or owner");
+    assertFails(
+        IllegalStateException.class,
+        () -> client.subscribe(ofOwner().after(position).positionFile(Path.of("unused"))),
+        "Set only one of them");
+  }
+
+  @Test
+  void shouldDeliverAllThatFollowsTheConnection() {
+    AsyncClient client = pair.client();
+    AsyncSubscription subscription = client.subscribe(ofOwner().fromNow());
+    subscription.connected().join();
+    submit(client, 3);
+    expect(1, 3);
+    subscription.close();
+    assertEquals("The subscription was closed.", subscription.problem());
   }
 }

@@ -213,7 +213,8 @@ public interface AsyncClient extends AutoCloseable {
    * repeated after a delay.
    *
    * @param context the owner or the stream, the start and the listener. This client's settings,
-   *     driver and error handler replace those of the context.
+   *     driver and error handler replace those of the context. Unless the context has a {@linkplain
+   *     FollowerContext#claim claim}, the claim dates from this client's start.
    * @return the subscription, which need not be closed.
    * @throws IllegalStateException if the context is incomplete.
    * @throws NotAppliedException if this client has stopped.

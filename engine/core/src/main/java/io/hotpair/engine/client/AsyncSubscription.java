@@ -6,8 +6,10 @@ import io.hotpair.engine.internal.client.DaemonThreads;
 import io.hotpair.engine.internal.host.IdleMode;
 import io.hotpair.engine.internal.threads.CallbackThreads;
 import io.hotpair.engine.internal.threads.CloseOnce;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +24,8 @@ public final class AsyncSubscription implements AutoCloseable {
 
   private final Thread thread =
       DaemonThreads.create("hotpair-client-outputs", () -> CallbackThreads.runMarked(this::run));
-  private final CloseOnce closer = new CloseOnce(() -> CallbackThreads.awaitEnd(thread));
+  private final CloseOnce closer = new CloseOnce(this::awaitEnd);
+  private final CompletableFuture<Void> connected = new CompletableFuture<>();
   private final Backoff backoff = new Backoff(MAX_BACKOFF_NS);
   private final FollowerContext context;
   private final OutputListener listener;
@@ -50,9 +53,21 @@ public final class AsyncSubscription implements AutoCloseable {
     thread.start();
   }
 
+  /**
+   * Returns a future that completes when a node has first responded, or fails if the subscription
+   * ends before that. With {@link FollowerContext#fromNow}, wait for it before you submit an
+   * operation whose outputs you need.
+   */
+  public CompletableFuture<Void> connected() {
+    return connected.copy();
+  }
+
   /** Returns why outputs are not being delivered, or null if no cause is known. */
   public @Nullable String problem() {
-    return stopReason == null ? problem : stopReason;
+    if (stopReason != null) {
+      return stopReason;
+    }
+    return isClosed ? "The subscription was closed." : problem;
   }
 
   private boolean isActive() {
@@ -67,6 +82,7 @@ public final class AsyncSubscription implements AutoCloseable {
         onFailure(e);
       }
     }
+    connected.completeExceptionally(new IllegalStateException(problem()));
     String reason = stopReason;
     if (!isClosed && reason != null) {
       try {
@@ -93,6 +109,9 @@ public final class AsyncSubscription implements AutoCloseable {
       isInListener = false;
       int work = current.poll();
       problem = current.standstill();
+      if (!connected.isDone() && current.isConnected()) {
+        connected.complete(null);
+      }
       return work;
     } catch (Throwable e) {
       if (current.isConnected()) {
@@ -148,6 +167,18 @@ public final class AsyncSubscription implements AutoCloseable {
   public void close() {
     cancel();
     closer.closeWithin(ClientDriver.CLOSE_TIMEOUT_NS);
+  }
+
+  /** The wait is limited, because a blocked listener must not keep the JVM alive. */
+  private void awaitEnd() {
+    try {
+      TimeUnit.NANOSECONDS.timedJoin(thread, ClientDriver.CLOSE_TIMEOUT_NS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    if (hasEnded()) {
+      CloseHelper.close(follower); // the listener's thread has not waited for the release
+    }
   }
 
   private final class Listener implements OutputListener {

@@ -24,6 +24,10 @@ public final class FollowerContext {
   long lastEpoch;
   long lastClusterId;
   Path positionFile;
+
+  /** The origin of the start, if that is a query. */
+  private QueryPosition state;
+
   ErrorHandler errorHandler =
       error -> System.err.println("hotpair subscriber: " + error.getMessage());
 
@@ -135,6 +139,7 @@ public final class FollowerContext {
    * @param clusterId the {@link StreamFollower#clusterId()} at that time, or 0 to skip the check.
    */
   public FollowerContext after(long number, long epoch, long clusterId) {
+    state = null;
     lastNumber = number;
     lastEpoch = epoch;
     lastClusterId = clusterId;
@@ -149,7 +154,9 @@ public final class FollowerContext {
    * @param position the result of a query for the same stream or owner.
    */
   public FollowerContext after(QueryPosition position) {
-    return after(position.number(), position.epoch(), position.clusterId());
+    after(position.number(), position.epoch(), position.clusterId());
+    state = position;
+    return this;
   }
 
   /** Skips all existing outputs, so that the subscriber receives only new outputs. */
@@ -197,7 +204,8 @@ public final class FollowerContext {
    * Validates this context.
    *
    * @throws IllegalStateException if there is no listener, or if both or neither of a stream and an
-   *     owner are set.
+   *     owner are set. Also if a query's position is of other outputs, or is combined with a
+   *     position file.
    * @throws IllegalArgumentException if a number is out of range.
    */
   public FollowerContext conclude() {
@@ -206,6 +214,14 @@ public final class FollowerContext {
     }
     if (stream.isEmpty() == (owner == ClientContext.NO_OWNER)) {
       throw new IllegalStateException("set either a stream or an owner, but not both");
+    }
+    if (state != null && !(state.stream().equals(stream) && state.owner() == owner)) {
+      throw new IllegalStateException(
+          state + " is of other outputs. Query and subscribe with the same stream or owner");
+    }
+    if (state != null && positionFile != null) {
+      throw new IllegalStateException(
+          "a position file would override the query's position. Set only one of them");
     }
     boolean isNumber = lastNumber >= 0 || lastNumber == OutputMerge.NOW;
     if (owner < ClientContext.NO_OWNER || !isNumber || lastEpoch < 0) {

@@ -60,7 +60,9 @@ final class RedeliveredAnswers implements SessionListener {
   @Override
   public void onQueryAnswer(
       long query, long sequence, int nodeId, SessionListener.LastOutput last, DirectBuffer answer) {
-    QueryPosition position = new QueryPosition(last.number(), last.epoch(), last.clusterId());
+    QueryPosition position =
+        new QueryPosition(
+            last.of().stream(), last.of().owner(), last.number(), last.epoch(), last.clusterId());
     int length = answer.capacity();
     DirectBuffer copy = Deliveries.copyOf(answer, 0, length);
     deliveries.deliver(

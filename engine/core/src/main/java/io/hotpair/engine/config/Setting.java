@@ -354,7 +354,7 @@ public enum Setting {
       "hotpair.gateway.query.users",
       TEXT,
       "",
-      "The users who may send queries, like `md, alice=owner:1`. The optional target names the outputs whose position the user's answers can carry. List users only if the service checks a query's sender, or has no private state."),
+      "The users who may send queries, like `md, alice=owner:1`. A trader's optional target names the outputs whose position its answers can carry. List users only if the service checks a query's sender, or has no private state."),
   GATEWAY_STATUS_LISTEN(
       Task.GATEWAY,
       "hotpair.gateway.status.listen",

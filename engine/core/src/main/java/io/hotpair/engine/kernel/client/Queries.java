@@ -1,9 +1,11 @@
 package io.hotpair.engine.kernel.client;
 
+import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.state.AnswerBuffers;
 import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds a client's unanswered queries, and resends each query to all nodes until a node answers it
@@ -76,6 +78,12 @@ final class Queries {
     return sender.ask(query.number, query.mode, query.isAgain, query.buffer, query.length);
   }
 
+  /** Returns the position that an unanswered query asks for, or null. */
+  @Nullable PositionRequest positionOf(long number) {
+    PendingQuery query = pending[(int) number & (WINDOW - 1)];
+    return number != 0 && query.number == number ? query.mode.position() : null;
+  }
+
   /** Forgets a query that is answered or cancelled. Returns whether it was still unanswered. */
   boolean remove(long number) {
     PendingQuery query = pending[(int) number & (WINDOW - 1)];
@@ -117,7 +125,7 @@ final class Queries {
   void removeThoseWithPosition(LongConsumer removed) {
     long newest = last; // the consumer may ask again
     for (long number = Math.max(1, newest - WINDOW + 1); number <= newest && open > 0; number++) {
-      if (pending[(int) number & (WINDOW - 1)].mode.position() != null && remove(number)) {
+      if (positionOf(number) != null && remove(number)) {
         removed.accept(number);
       }
     }

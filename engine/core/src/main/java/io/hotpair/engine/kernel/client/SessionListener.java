@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.client;
 
+import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.session.NamedSessionListener;
 import org.agrona.DirectBuffer;
 
@@ -9,7 +10,7 @@ import org.agrona.DirectBuffer;
  */
 public interface SessionListener extends NamedSessionListener {
   /** An output's position. The number and the epoch are 0 before a stream's first output. */
-  record LastOutput(long number, long epoch, long clusterId) {}
+  record LastOutput(PositionRequest of, long number, long epoch, long clusterId) {}
 
   void onAnswer(
       long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length);

@@ -224,7 +224,9 @@ public final class SessionRequests {
     if (observer != null) {
       observer.onAnswer(reply.nodeId, nowNs);
     }
-    if (length < 0 || isOutdated(reply) || !queries.remove(reply.number)) {
+    PositionRequest wanted = queries.positionOf(reply.number);
+    boolean isWellFormed = length >= 0 && hasPosition == (wanted != null);
+    if (!isWellFormed || isOutdated(reply) || !queries.remove(reply.number)) {
       return;
     }
     answeredFrom = reply.sequence;
@@ -233,6 +235,7 @@ public final class SessionRequests {
       int end = reply.offset + length;
       var last =
           new SessionListener.LastOutput(
+              wanted,
               reply.buffer.getLong(end, ByteOrder.LITTLE_ENDIAN),
               reply.buffer.getLong(end + Long.BYTES, ByteOrder.LITTLE_ENDIAN),
               port.answeringCluster());

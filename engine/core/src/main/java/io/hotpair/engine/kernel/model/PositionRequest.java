@@ -24,7 +24,7 @@ public record PositionRequest(long owner, String stream, boolean isForbidden) {
               + " characters, but this has "
               + name.length());
     }
-    return new PositionRequest(0, name, false);
+    return new PositionRequest(-1, name, false);
   }
 
   /** Throws {@link IllegalArgumentException} if the owner is negative. */
