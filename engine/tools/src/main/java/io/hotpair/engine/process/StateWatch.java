@@ -79,8 +79,8 @@ public final class StateWatch {
             checksum.update(frame);
           });
     } catch (RuntimeException e) {
-      hasChanged =
-          true; // The state is unknown, and a tool that needs snapshots reports the failure.
+      // The state is unknown, and a tool that needs snapshots reports the failure.
+      hasChanged = true;
     }
     return checksum.getValue();
   }

@@ -77,7 +77,7 @@ public final class FollowCommand extends Subcommand implements OutputListener {
 
   @Option(
       names = "--hex",
-      description = "Print payloads in hex. Use it for a service that is not one of the samples.")
+      description = "Print payloads in hex. Use it if the service's messages cannot be described.")
   private boolean isHex;
 
   private final StringBuilder lines = new StringBuilder();

@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.text.ServiceCodec;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.journal.record.RecordFlyweight;
 import java.io.PrintWriter;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,7 +26,16 @@ final class OperationStats {
   /** Extracts the operation's kind, which is the first value in the codec's JSON. */
   private static final Pattern NAME = Pattern.compile("\\{\"(?!hex)[^\"]+\":\"([^\"]+)\".*");
 
+  /** A user's describer may put an id first, instead of the kind. */
+  private static final int MAX_KINDS = 256;
+
   private final ServiceCodec codec;
+
+  /**
+   * Whether the first four bytes determine the kind, as in the samples, so that it can be cached.
+   */
+  private final boolean hasHeaders;
+
   private final Int2ObjectHashMap<String> names = new Int2ObjectHashMap<>();
   private final Map<String, Kind> kinds = new TreeMap<>();
 
@@ -62,7 +72,8 @@ final class OperationStats {
     }
   }
 
-  OperationStats(ServiceCodec codec) {
+  OperationStats(ServiceCodec codec, boolean hasHeaders) {
+    this.hasHeaders = hasHeaders;
     this.codec = codec;
   }
 
@@ -94,25 +105,32 @@ final class OperationStats {
 
   /** Returns an operation's kind: its name if the codec provides one, or else its first byte. */
   private String nameOf(DirectBuffer buffer, int offset, int length) {
-    if (length < Integer.BYTES) {
-      return byFirstByte(buffer, offset, length);
+    if (!hasHeaders || length < Integer.BYTES) {
+      return describedName(buffer, offset, length);
     }
-    // The header determines the name, so cache by header instead of rendering each operation.
     int header = buffer.getInt(offset);
-    String known = names.get(header);
-    if (known == null) {
-      StringBuilder text = new StringBuilder();
-      codec.describeOperation(buffer, offset, length, text);
-      Matcher name = NAME.matcher(text);
-      known = name.matches() ? name.group(1) : byFirstByte(buffer, offset, length);
-      names.put(header, known);
+    String name = names.get(header);
+    if (name == null) {
+      name = describedName(buffer, offset, length);
+      if (names.size() < MAX_KINDS) {
+        names.put(header, name);
+      }
     }
-    return known;
+    return name;
+  }
+
+  private String describedName(DirectBuffer buffer, int offset, int length) {
+    StringBuilder text = new StringBuilder();
+    codec.describeOperation(buffer, offset, length, text);
+    Matcher name = NAME.matcher(text);
+    boolean isUsable =
+        name.matches() && (kinds.size() < MAX_KINDS || kinds.containsKey(name.group(1)));
+    return isUsable ? name.group(1) : byFirstByte(buffer, offset, length);
   }
 
   private static String byFirstByte(DirectBuffer buffer, int offset, int length) {
     return length == 0
         ? "empty"
-        : String.format(Locale.ROOT, "first byte 0x%02x", buffer.getByte(offset));
+        : "first byte 0x" + HexFormat.of().toHexDigits(buffer.getByte(offset));
   }
 }

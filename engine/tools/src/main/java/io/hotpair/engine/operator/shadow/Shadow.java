@@ -1,5 +1,6 @@
 package io.hotpair.engine.operator.shadow;
 
+import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
@@ -73,7 +74,7 @@ public final class Shadow implements AutoCloseable {
     this.plan = plan;
     this.out = out;
     codec = plan.present().newCodec();
-    stats = new OperationStats(codec);
+    stats = new OperationStats(codec, plan.present().flow() != FlowKind.RECORDED);
     begin();
   }
 
