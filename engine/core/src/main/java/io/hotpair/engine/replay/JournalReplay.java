@@ -273,6 +273,16 @@ public final class JournalReplay implements AutoCloseable {
     return session == null ? senderOf(sessionId) != null : !hasForgottenName(session);
   }
 
+  /** Returns whether a session name has been opened, and not released since. */
+  public boolean hasName(String name) {
+    return state.generationOf(name) != 0;
+  }
+
+  /** Returns the number of the last output to an owner, or 0 if there was none. */
+  public long lastOutputTo(long owner) {
+    return state.outputStreams() == null ? 0 : state.outputStreams().lastNumber(owner);
+  }
+
   /** Before rules version 8, a session forgets a name that it loses. */
   private static boolean hasForgottenName(Session session) {
     return session.hasLostName() && session.name().isEmpty() && !session.isClosedByService();

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -72,6 +73,16 @@ public final class SenderSessions {
       close(known, CloseReason.CLIENT);
     }
     return logIn(sender, client);
+  }
+
+  /** Returns a warning if the result of {@link #of} cannot carry a given sender's operation. */
+  public static Optional<String> lockOutWarning(Sender sender, Session session) {
+    return session.isClosedByService() && !sender.equals(Sender.ANONYMOUS)
+        ? Optional.of(
+            "WARNING: OPERATIONS WERE NOT APPLIED. The service closed the session of "
+                + sender
+                + " at its login. Name a sender and a client key that the service accepts.")
+        : Optional.empty();
   }
 
   private Session logIn(Sender sender, long client) {

@@ -44,6 +44,7 @@ public final class ServiceRun {
   private final SenderSessions sessions;
   private final String link;
   private final Caller caller;
+  private String warning = "";
   private final BytesOperation operation = new BytesOperation();
   private final LongArrayList due = new LongArrayList();
   private long number;
@@ -103,6 +104,11 @@ public final class ServiceRun {
         () -> state.onRules(new RuleVersions(ReplicatedState.RULES, version)));
   }
 
+  /** Returns a warning about operations that never reached the service, or an empty string. */
+  public String warning() {
+    return warning;
+  }
+
   private void applyRecord(String what, RecordKind kind, BytesOperation record) {
     record.at(++sequence, nowNs);
     caller.call(what, () -> state.apply(kind, 1, record));
@@ -127,6 +133,7 @@ public final class ServiceRun {
     }
     Session session =
         link.isEmpty() ? sessions.of(sender, oldest + number % SESSIONS) : sessions.ofLink(link);
+    warning = SenderSessions.lockOutWarning(sender, session).orElse(warning);
     number++;
     operation.wrap(buffer, offset, length).by(session.id(), session.lastClientSequence() + 1);
     applyRecord(OPERATION, RecordKind.OPERATION, operation);

@@ -8,7 +8,6 @@ import io.hotpair.engine.lab.simulator.Simulator;
 import io.hotpair.engine.lab.simulator.plan.SimulationOptions;
 import io.hotpair.engine.lab.simulator.service.UserOperations;
 import io.hotpair.engine.lab.simulator.service.UserService;
-import io.hotpair.engine.process.StateWatch;
 import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
 import java.util.ArrayList;
@@ -124,9 +123,8 @@ public final class Simulation {
         throw failure(MinimizedRun.of(result, options, EVENTS));
       }
     }
-    if (!userService.operations().hasStateChanged()) {
-      System.getLogger(Simulation.class.getName())
-          .log(System.Logger.Level.WARNING, StateWatch.WARNING);
+    for (String warning : userService.operations().warnings()) {
+      System.getLogger(Simulation.class.getName()).log(System.Logger.Level.WARNING, warning);
     }
   }
 

@@ -50,6 +50,9 @@ public final class ScratchClients implements AutoCloseable {
    */
   private static final int MAX_SENDERS = 12;
 
+  /** Each key needs a media driver, which takes about 50 MB of the real node's memory. */
+  private static final int MAX_KEYS = 2;
+
   private final Settings settings;
   private final OperationGenerator generator;
   private final int maxLength;
@@ -218,7 +221,7 @@ public final class ScratchClients implements AutoCloseable {
 
   private boolean trySendAsSender() {
     if (!senders.containsKey(sender)) {
-      if (senders.size() == MAX_SENDERS) {
+      if (senders.size() == MAX_SENDERS || !hasRoomForKey()) {
         return true;
       }
       if (!isAnswered()) {
@@ -227,6 +230,11 @@ public final class ScratchClients implements AutoCloseable {
       senders.put(sender, register());
     }
     return senderClients.offer(senders.get(sender), generated, 0, length) > 0;
+  }
+
+  private boolean hasRoomForKey() {
+    List<String> keys = senders.values().stream().map(Sender::clientKey).distinct().toList();
+    return keys.size() < MAX_KEYS || keys.contains(sender.clientKey());
   }
 
   /**

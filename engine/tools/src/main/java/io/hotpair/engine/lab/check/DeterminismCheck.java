@@ -149,6 +149,9 @@ public final class DeterminismCheck {
     } else {
       out.println(mistakes == 0 ? "no differences found" : "the service has a mistake");
     }
+    if (!summary.warning().isEmpty()) {
+      out.println(summary.warning());
+    }
     if (!summary.hasStateChanged()) {
       out.println(StateWatch.WARNING);
     }

@@ -81,19 +81,20 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
   }
 
   /** What a complete run has found out about the service. */
-  record Summary(int latestVersion, boolean hasStateChanged) {}
+  record Summary(int latestVersion, boolean hasStateChanged, String warning) {}
 
   void writeSummary() throws IOException {
     try (DataOutputStream file =
         new DataOutputStream(Files.newOutputStream(directory.resolve(SUMMARY)))) {
       file.writeInt(latestVersion());
       file.writeBoolean(watch.hasChanged());
+      file.writeUTF(run.warning());
     }
   }
 
   static Summary summary(Path directory) throws IOException {
     try (DataInputStream file = StateFrames.open(directory.resolve(SUMMARY))) {
-      return new Summary(file.readInt(), file.readBoolean());
+      return new Summary(file.readInt(), file.readBoolean(), file.readUTF());
     }
   }
 

@@ -17,7 +17,6 @@ import io.hotpair.engine.lab.simulator.plan.SimulationOptions;
 import io.hotpair.engine.lab.simulator.service.UserOperations;
 import io.hotpair.engine.lab.simulator.service.UserService;
 import io.hotpair.engine.process.ServiceKind;
-import io.hotpair.engine.process.StateWatch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -162,9 +161,7 @@ public final class SimulateCommand extends Subcommand {
     UserService user = batches.get(0).options().userService();
     if (user.isPresent() && failed == 0) {
       printf("the longest run applied your first %d operations%n", user.operations().reached());
-      if (!user.operations().hasStateChanged()) {
-        printLine(StateWatch.WARNING);
-      }
+      user.operations().warnings().forEach(this::printLine);
     }
     return failed == 0 ? 0 : 1;
   }

@@ -30,6 +30,7 @@ final class Audit implements ReplayListener {
   private long lastSkipped;
   private long unknownSenders;
   private boolean hasOwnerOutputs;
+  private boolean hasOperations;
 
   Audit(AuditSource source, AuditSelection selection, AuditTrail trail) {
     this.source = source;
@@ -63,11 +64,12 @@ final class Audit implements ReplayListener {
     try {
       while (!isPastPeriod() && step(bar)) {
         needsCommit = replay.sequence();
-        if (selection.includes(replay.timestampNs())) {
+        if (selection.hasOutputs() && selection.includes(replay.timestampNs())) {
           needsDigest = Math.max(needsDigest, evidence.lastUnlogged());
         }
       }
       checkEnd();
+      checkTrader();
       while (isConfirmationAhead() && step(bar)) {
         // These records print nothing. They lead to a snapshot or an output that confirms the rest.
       }
@@ -138,6 +140,27 @@ final class Audit implements ReplayListener {
               + position()
               + " may be MISSING, because the directory does not reach the end of the period. Audit"
               + " a node that is caught up or a newer backup, or give an earlier --until");
+    }
+  }
+
+  /** A mistyped name or owner would give an empty trail. Call this once the period is replayed. */
+  private void checkTrader() {
+    if (!hasOperations && !replay.hasName(selection.name)) {
+      trail.warn(
+          UNCONFIRMED,
+          "The cluster has no session name "
+              + selection.name
+              + " at "
+              + position()
+              + ". Check its spelling and case");
+    }
+
+    for (long owner : selection.owners) {
+      if (replay.lastOutputTo(owner) == 0) { // as for a trader without a fill
+        trail.warn(
+            AuditTrail.Verdict.COMPLETE,
+            "Owner " + owner + " has never had an output. Check that it is the trader's id");
+      }
     }
   }
 
@@ -233,6 +256,7 @@ final class Audit implements ReplayListener {
       return false;
     }
     needsDigest = operation.sequence();
+    hasOperations = true;
     trail.operation(kind, operation, Sender.in(replay, operation.sessionId()));
     return true;
   }

@@ -57,6 +57,10 @@ final class AuditSelection {
     return owners.contains(output.owner()) || streams.contains(output.stream());
   }
 
+  boolean hasOutputs() {
+    return !owners.isEmpty() || !streams.isEmpty();
+  }
+
   boolean isOwnerUnknown() {
     return owners.isEmpty() && !hasNoOwner;
   }

@@ -36,6 +36,7 @@ final class AuditTrail {
     SKIPPED
   }
 
+  /** From best to worst. */
   enum Verdict {
     COMPLETE(0),
     UNCONFIRMED(3),
@@ -91,7 +92,7 @@ final class AuditTrail {
   }
 
   void warn(Verdict consequence, String warning) {
-    verdict = verdict == Verdict.INCOMPLETE ? verdict : consequence;
+    verdict = consequence.compareTo(verdict) > 0 ? consequence : verdict;
     warnings.add(warning);
     print(new AuditRow("WARNING").with(Column.NOTE, warning));
   }

@@ -108,7 +108,7 @@ final class ReplayEvidence implements AutoCloseable {
   private boolean hasLostNextOutput() {
     return switch (logState) {
       case AT_OUTPUT -> logged.position() > nextPosition;
-      case ENDED -> log != null && log.firstSequence() > nextPosition;
+      case ENDED -> log == null || log.firstSequence() > nextPosition;
       case UNREADABLE -> true;
     };
   }

@@ -75,6 +75,14 @@ class VenueToolsIT {
     assertNoWarning(run(0, tool, Venues.Strict.class, operations(new Venues.Numbers())));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"check", "simulate"})
+  void shouldWarnOfASenderWhoseLoginIsClosed(String tool) throws Exception {
+    assertContains(
+        run(0, tool, Venues.Closed.class, operations(new ExchangeOrders())),
+        "WARNING: OPERATIONS WERE NOT APPLIED");
+  }
+
   @Test
   void shouldTakeSendersFromAGeneratorInTheApi() {
     Simulation.of(Venues.Strict::new).generator(new Venues.Numbers()).seeds(1, 5).run();

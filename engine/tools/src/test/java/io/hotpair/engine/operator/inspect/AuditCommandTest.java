@@ -385,4 +385,14 @@ class AuditCommandTest {
     trader = "alice,bob";
     ToolRun.failing(2, List.of("one session name"), command());
   }
+
+  @Test
+  void shouldWarnOfAMistypedNameOrOwner() {
+    snapshot();
+    assertContains(
+        assertTrail(0, "7 OPERATION, 7 ANSWER, WARNING, COMPLETE", "--owner=99"),
+        "Owner 99 has never");
+    trader = "Alice";
+    assertContains(assertTrail(3, "WARNING, UNCONFIRMED", "--no-owner"), "no session name Alice");
+  }
 }

@@ -69,6 +69,7 @@ final class Guest {
     Timer before = begin(carrier.timestampNs());
     UserOperations.Sent next = supply.operations().after(applied++);
     Session session = sessionOf(next.sender(), carrier.sessionId());
+    SenderSessions.lockOutWarning(next.sender(), session).ifPresent(supply.operations()::warn);
     int length = next.bytes().length;
     apply(
         ServiceRun.OPERATION,

@@ -1,9 +1,11 @@
 package io.hotpair.engine.lab.simulator.service;
 
 import io.hotpair.engine.flow.SenderList;
+import io.hotpair.engine.process.StateWatch;
 import io.hotpair.engine.service.Sender;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * The operations for a user's service, and what all runs together have done with them. Thread-safe.
@@ -20,6 +22,7 @@ public final class UserOperations {
   private final String link;
   private final AtomicLong reached = new AtomicLong();
   private volatile boolean hasStateChanged;
+  private volatile String warning = "";
 
   /** If {@code link} is not empty, all operations arrive over that link. */
   public UserOperations(List<Sent> operations, String link) {
@@ -47,8 +50,15 @@ public final class UserOperations {
     hasStateChanged = true;
   }
 
-  public boolean hasStateChanged() {
-    return hasStateChanged;
+  void warn(String text) {
+    warning = text;
+  }
+
+  /** Returns the reasons why the runs have tested less than they appear to. */
+  public List<String> warnings() {
+    return Stream.of(warning, hasStateChanged ? "" : StateWatch.WARNING)
+        .filter(text -> !text.isEmpty())
+        .toList();
   }
 
   /** Returns the number of operations in the longest run. */

@@ -55,7 +55,9 @@ public record UserService(
    * start with the previous version or, because an upgrade may skip versions, with the first.
    */
   int versionAfter(long applied, int latest) {
-    if (seed % 2 == 0 || applied > Math.floorMod(Mix.of(seed, latest), LATEST_SWITCH)) {
+    // Some seeds switch later, for a service that needs many operations to be set up.
+    int limit = seed % 16 > 12 ? 10 * LATEST_SWITCH : LATEST_SWITCH;
+    if (seed % 2 == 0 || applied > Math.floorMod(Mix.of(seed, latest), limit)) {
       return latest;
     }
     return seed % 4 == 1 ? Math.max(1, latest - 1) : 1;
