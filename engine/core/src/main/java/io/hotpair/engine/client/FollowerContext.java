@@ -217,7 +217,7 @@ public final class FollowerContext {
     }
     if (state != null && !(state.stream().equals(stream) && state.owner() == owner)) {
       throw new IllegalStateException(
-          state + " is of other outputs. Query and subscribe with the same stream or owner");
+          state + " belongs to other outputs. Query and subscribe with the same stream or owner");
     }
     if (state != null && positionFile != null) {
       throw new IllegalStateException(

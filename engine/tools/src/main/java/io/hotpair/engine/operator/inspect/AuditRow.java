@@ -81,8 +81,8 @@ final class AuditRow {
     }
     String value = values.get(column).toString();
     return switch (column) {
-      case SEQUENCE, TIME, KIND, SESSION, OWNER, NUMBER -> value;
-      case SESSION_NAME, CLIENT_KEY, STREAM -> Csv.name(value);
+      case SEQUENCE, TIME, KIND, OWNER, NUMBER -> value;
+      case SESSION, SESSION_NAME, CLIENT_KEY, STREAM -> Csv.name(value);
       case MESSAGE, NOTE -> Csv.field(value);
       case HEX -> "0x" + value; // a spreadsheet would read 0100 or 1e10 as a number
     };

@@ -123,7 +123,8 @@ final class AuditTrail {
   private void printInSession(AuditRow row, Operation operation, Sender sender) {
     print(
         row.at(operation.sequence(), operation.timestampNs())
-            .with(Column.SESSION, operation.sessionId())
+            // As text, because spreadsheets and JavaScript round numbers of 19 digits.
+            .with(Column.SESSION, Long.toString(operation.sessionId()))
             .with(Column.SESSION_NAME, sender.name())
             .with(Column.CLIENT_KEY, sender.clientKey())
             .with(Column.NUMBER, operation.clientSequence()));

@@ -42,6 +42,7 @@ final class ExportCommand extends RecordTool {
   private boolean hasSenders;
 
   private long withoutSender;
+  private long empty;
 
   enum Format {
     CSV,
@@ -98,13 +99,20 @@ final class ExportCommand extends RecordTool {
                         ? ", because their senders are unknown"
                         : ". Use --senders to keep their senders"));
       }
-      return count;
+      if (empty > 0) {
+        err().println("note: " + empty + " empty operations were left out");
+      }
+      return count - empty;
     }
   }
 
   private void writeOperation(RecordFlyweight record, Sender sender, FrameWriter out)
       throws IOException {
     int length = LinkSession.operationLength(record.sessionId(), record.payloadLength());
+    if (length == 0) {
+      empty++; // the tools take a length of 0 for a file of another format
+      return;
+    }
     boolean isKnown = sender.name() != null && sender.clientKey() != null;
     var kept = io.hotpair.engine.service.Sender.ANONYMOUS;
     if (hasSenders && isKnown) {

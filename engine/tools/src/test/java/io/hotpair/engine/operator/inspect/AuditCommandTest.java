@@ -222,7 +222,7 @@ class AuditCommandTest {
     assertContains(
         ToolRun.fine(command(OWNER, "--format=csv", "--stream=trades")),
         "sequence,time,kind,session,sessionName,clientKey,owner,stream,number,message,hex,note\n7,",
-        "Z,ANSWER,1,\"alice\",\"desk\",,,1,\"{\"\"hex\"\":\"\"6f6b\"\"}\",0x6f6b,\n",
+        "Z,ANSWER,\"'1\",\"alice\",\"desk\",,,1,\"{\"\"hex\"\":\"\"6f6b\"\"}\",0x6f6b,\n",
         "Z,OUTPUT,,,,,\"trades\",3,",
         "\n,,COMPLETE,,,,,,,,,\"session name");
     assertTrail(0, ALL + "COMPLETE", OWNER);
@@ -394,5 +394,15 @@ class AuditCommandTest {
         "Owner 99 has never");
     trader = "Alice";
     assertContains(assertTrail(3, "WARNING, UNCONFIRMED", "--no-owner"), "no session name Alice");
+  }
+
+  @Test
+  void shouldExportOnlyOperationsThatTheToolsCanRead() throws IOException {
+    maker.operation(1, 2, new UnsafeBuffer(new byte[0]), 0);
+    Path file = temp.resolve("operations");
+    assertContains(
+        ToolRun.of("export", node, "--format=operations", "--out", file).err(),
+        "1 empty operations");
+    assertEquals(2 * (Integer.BYTES + 1), Files.size(file));
   }
 }
