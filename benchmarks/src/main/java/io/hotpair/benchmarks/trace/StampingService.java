@@ -93,6 +93,11 @@ final class StampingService implements ReplicatedService, StageObserver {
   }
 
   @Override
+  public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
+    return service.onQuery(query, offset, length, answer);
+  }
+
+  @Override
   public int onQuery(
       long sessionId, DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
     return service.onQuery(sessionId, query, offset, length, answer);

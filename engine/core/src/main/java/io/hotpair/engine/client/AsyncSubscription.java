@@ -56,10 +56,12 @@ public final class AsyncSubscription implements AutoCloseable {
   /**
    * Returns a future that completes when a node has first responded, or fails if the subscription
    * ends before that. With {@link FollowerContext#fromNow}, wait for it before you submit an
-   * operation whose outputs you need.
+   * operation whose outputs you need. The nodes may still refuse the starting position.
    */
   public CompletableFuture<Void> connected() {
-    return connected.copy();
+    // A continuation may wait for an output, so it must not run on the thread that delivers it.
+    return connected.whenCompleteAsync(
+        (done, failure) -> {}, task -> DaemonThreads.start("hotpair-client-connected", task));
   }
 
   /** Returns why outputs are not being delivered, or null if no cause is known. */

@@ -17,6 +17,6 @@ public enum CloseReason {
   /** The service has called {@link ServiceContext#closeSession}. */
   SERVICE,
 
-  /** The client had answers to operations that the cluster has lost, as in a forced promotion. */
+  /** The client had answers from a history that the cluster has lost, as in a forced promotion. */
   HISTORY_LOST
 }

@@ -23,10 +23,10 @@ class QueryHandlerTest {
       primary.open(5);
       primary.pass(LonePrimary.TURN_NS);
       long applied = primary.node.applied();
-      ask(primary, 1, applied + 1);
-      assertEquals(List.of("SESSION_OPENED 5.0"), primary.sent);
-      ask(primary, 2, applied);
-      assertEquals(List.of("SESSION_OPENED 5.0", "QUERY_ANSWERED 5.2"), primary.sent);
+      ask(primary, 1, applied);
+      ask(primary, 2, applied + 1); // only a lost history can have that record
+      assertEquals(
+          List.of("SESSION_OPENED 5.0", "QUERY_ANSWERED 5.1", "SESSION_CLOSED 5.0"), primary.sent);
     }
   }
 

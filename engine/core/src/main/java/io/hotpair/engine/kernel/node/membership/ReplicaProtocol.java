@@ -405,6 +405,13 @@ public final class ReplicaProtocol implements AdoptedView {
   }
 
   /**
+   * Returns whether this primary lacks a committed record. It is then deposed, or has lost history.
+   */
+  public boolean lacksAsPrimary(long committedSequence) {
+    return isSequencing() && committedSequence > epochs.lastSequence();
+  }
+
+  /**
    * Returns whether this node is a primary that must sequence its EpochStart record before anything
    * else.
    */

@@ -253,6 +253,12 @@ public final class IngressFeed {
     if (!acceptsQuery(sessionId, length)) {
       return;
     }
+    if (pauseNotifier == null && protocol.lacksAsPrimary(atLeast)) {
+      // The client has seen a lost state, and would wait for it. As for a probe, a deposed
+      // primary's record never commits. If the ring is full, the client repeats the query.
+      close(sessionId, clientSequences.last(sessionId), CloseReason.HISTORY_LOST);
+      return;
+    }
     // A relayed client may not reach the standby that normally answers first.
     boolean isDue = isAgain || relay.isRelayed(sessionId);
     if (isDue ? !waiting.hasQuery(sessionId, number) : sharedRole.isFirstToAnswer()) {

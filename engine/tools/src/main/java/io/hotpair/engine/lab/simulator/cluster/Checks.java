@@ -258,6 +258,9 @@ public final class Checks {
     for (long sequence = from; sequence <= committed; sequence++) {
       boolean isNew = sequence > sim.history().committed();
       sim.history().onCommitted(node.name(), sequence, node.disk().digest(sequence));
+      if (isNew) {
+        sim.history().checkCloseReason(node.name(), node.disk().bytes(sequence));
+      }
       if (isNew && link != null) {
         link.checks().onCommitted(node.disk(), sequence);
       }

@@ -1,13 +1,17 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.kernel.state.CloseRecord;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.service.SimService;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
+import io.hotpair.engine.service.CloseReason;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.journal.record.OutputRecord;
+import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.sbe.RecordKind;
 import java.util.function.LongPredicate;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -40,6 +44,7 @@ public final class History {
   private long releasedPosition;
   private long answered;
   private long lastAnswered;
+  private boolean isTruncated;
 
   private static final class SessionHistory {
     private final Known sequences = new Known();
@@ -92,6 +97,18 @@ public final class History {
     }
   }
 
+  /** Checks that a committed record ends a session for a lost history only after such a loss. */
+  void checkCloseReason(String node, byte[] bytes) {
+    RecordFlyweight record = new RecordFlyweight().wrap(new UnsafeBuffer(bytes), 0, bytes.length);
+    if (!isTruncated
+        && record.kind() == RecordKind.SESSION_CLOSE
+        && CloseRecord.decode(record.buffer(), record.payloadOffset(), record.payloadLength())
+            == CloseReason.HISTORY_LOST) {
+      throw new Violation(
+          "losses-are-real", node + " closes a session for a loss that never happened");
+    }
+  }
+
   /** Returns the last committed record, up to {@code limit}, that a directory has. */
   public long sharedWith(SimDisk disk, long limit) {
     long shared = Math.min(limit, Math.min(disk.last(), committed()));
@@ -103,6 +120,7 @@ public final class History {
 
   /** Forgets the records after {@code last}, whose loss an operator has confirmed (R1). */
   void truncate(long last) {
+    isTruncated = true;
     while (committed.size() > last) {
       committed.removeAt(committed.size() - 1);
     }
