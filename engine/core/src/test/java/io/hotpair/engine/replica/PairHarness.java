@@ -286,7 +286,11 @@ public final class PairHarness implements AutoCloseable {
     await(
         "both nodes at the same record",
         client::poll,
-        () -> isWhole() && replicas[0].applied() == replicas[1].applied());
+        // A node sends an answer before it publishes that the record is applied.
+        () ->
+            isWhole()
+                && replicas[0].applied() == replicas[1].held()
+                && replicas[1].applied() == replicas[0].held());
     int primary = primary();
     long applied = replicas[primary].applied();
     // Stop the primary last. Otherwise the standby would be promoted and start a new epoch.
