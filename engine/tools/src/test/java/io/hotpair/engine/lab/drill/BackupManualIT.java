@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.drill;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -48,18 +49,17 @@ class BackupManualIT {
     String ofCluster =
         page.substring(0, page.indexOf("## Restore one component")); // ComponentRestoreIT
     steps = STEP.matcher(ofCluster).results().map(step -> step.group(1)).iterator();
-    Settings settings =
-        Settings.defaults()
-            .with(Setting.DIGEST_INTERVAL, 1000) // Puts the snapshot at the page's sequence.
-            .with(Setting.PROGRESS_TIMEOUT_MS, 30_000);
+    Settings settings = Settings.defaults().with(Setting.PROGRESS_TIMEOUT_MS, 30_000);
+
     try (ProcessPair started = new ProcessPair(directory.resolve("pair"), settings)) {
       pair = started;
       pair.startAll();
-      load();
-      run("snapshot", "--config", config("node-0"));
+      load(600); // The snapshot must precede the page's sequence.
+      Path snapshot = Path.of(run("snapshot", "--config", config("node-0")).strip());
+      load(600);
       backUp();
       subscribe(0, "--from", "1");
-      String digest = restore();
+      String digest = restore(snapshot);
       assertTrue(run(replayOfRestoredNode()).contains(digest), digest);
       subscribe(0);
       assertFalse(steps.hasNext(), "the page has a step that this test does not run");
@@ -114,10 +114,10 @@ class BackupManualIT {
   }
 
   /** Returns the digest that the backup shows for the restore point. */
-  private String restore() throws Exception {
+  private String restore(Path snapshot) throws Exception {
     deleteAll();
     String listing = step("ls");
-    assertTrue(listing.contains("snapshots/s1000-"), listing);
+    assertTrue(listing.contains("snapshots/" + snapshot.getFileName()), listing);
     assertEquals(21, step("dump").lines().count());
     String digest = step("replay").lines().reduce((first, second) -> second).orElseThrow();
     String report = step("restore");
@@ -129,7 +129,8 @@ class BackupManualIT {
       launch(next(command));
     }
     awaitRedundancy();
-    assertTrue(step("restored").contains("restorable sequences: 1000 to "));
+    String first = snapshot.getFileName().toString().replaceAll("s(\\d+)-.*", "$1");
+    assertContains(step("restored"), "restorable sequences: " + first + " to ");
     return digest;
   }
 
@@ -173,7 +174,11 @@ class BackupManualIT {
   }
 
   private void load() {
-    run("load", "--config", config("client"), "--count", "1200", "--rate", "4000");
+    load(1200);
+  }
+
+  private void load(int count) {
+    run("load", "--config", config("client"), "--count", Integer.toString(count), "--rate", "4000");
   }
 
   /** Receives one output, using a position file. */
