@@ -134,6 +134,18 @@ class BacklogTest {
     assertEquals(1, count("SESSION_OPENED 6.0"));
   }
 
+  @Test
+  void shouldReportTheBacklogBehindAFullRingThatTurnsOverQuickly() {
+    watch(SECOND_NS);
+    fill();
+    drain();
+    fill();
+    assertEquals(0, count("SESSION_OPENED"));
+    watch(SECOND_NS);
+    primary.node.apply();
+    assertEquals(1, count("SESSION_OPENED 6.0"));
+  }
+
   private void watch(long ns) {
     primary.nowNs += ns;
     primary.node.onDuty(primary.nowNs);

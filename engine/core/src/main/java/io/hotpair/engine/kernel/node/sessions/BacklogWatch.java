@@ -45,8 +45,10 @@ final class BacklogWatch {
       return;
     }
     long appliedNow = ring.applied().get();
+    // Behind a full ring, requests wait in their streams, however quickly the ring turns over.
+    boolean areRequestsWaiting = appliedNow < published || wasFullWithin(intervalNs, nowNs);
     // A primary that applies nothing is stalled, and its clients must notice that.
-    isBacklogged = isSequencing && appliedNow > applied && appliedNow < published;
+    isBacklogged = isSequencing && appliedNow > applied && areRequestsWaiting;
     checkedNs = nowNs;
     applied = appliedNow;
     published = ring.lastPublished();
