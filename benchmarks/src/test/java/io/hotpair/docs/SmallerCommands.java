@@ -139,6 +139,10 @@ final class SmallerCommands {
 
   /** Returns the command with a minimal load. */
   static String small(String text) {
+    if (text.startsWith("./hotpair journal audit ")) {
+      // The drill's journal has no such trader, which the audit must report with this exit code.
+      return "(" + text + "); [ $? = 3 ]";
+    }
     for (Map.Entry<String, String> load : LOADS.entrySet()) {
       if (Pattern.compile("hotpair " + load.getKey() + "\\b").matcher(text).find()) {
         return with(text, load.getValue());
