@@ -9,7 +9,6 @@ import io.hotpair.engine.process.FreePorts;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,12 +21,7 @@ class OrderCostTest {
   @CsvSource({"ipc, 0, 14, 10, 28", "multicast, 8, 11, 10, 34"})
   void shouldNeedNoMoreCallsThanBefore(
       String channel, int systemCalls, int clockReads, int checksums, int copies) {
-    Map<Figure, Double> least =
-        leastCosts(
-            channel,
-            best ->
-                best.get(Figure.SYSTEM_CALLS) <= systemCalls
-                    && best.get(Figure.CLOCK_READS) <= clockReads);
+    Map<Figure, Double> least = leastCosts(channel);
 
     assertAll(
         () -> assertBound(systemCalls, least, Figure.SYSTEM_CALLS),
@@ -36,12 +30,8 @@ class OrderCostTest {
         () -> assertBound(copies, least, Figure.COPIES));
   }
 
-  /**
-   * Timers add work to some orders, and to more on a slow host. The best round has none of it.
-   * While other tests load the host, such a round is rare, so the search can take longer.
-   */
-  private Map<Figure, Double> leastCosts(
-      String channel, Predicate<Map<Figure, Double>> isUndisturbed) {
+  /** Timers add work to some orders, and to more on a slow host. The best round has none of it. */
+  private Map<Figure, Double> leastCosts(String channel) {
     Map<Figure, Double> least = new EnumMap<>(Figure.class);
     try (Scratch scratch = Scratch.create(directory, "meter");
         Meter meter =
@@ -53,7 +43,7 @@ class OrderCostTest {
                     channel,
                     FreePorts.findBase(),
                     Builds.encode(TradingDay.generate(1))))) {
-      for (int round = 0; round < 500 || (round < 8_000 && !isUndisturbed.test(least)); round++) {
+      for (int round = 0; round < 500; round++) {
         for (int i = 0; i < 9; i++) {
           meter.trade(1);
         }
