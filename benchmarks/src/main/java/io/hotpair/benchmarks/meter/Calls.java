@@ -11,12 +11,13 @@ import java.nio.channels.DatagramChannel;
  */
 public final class Calls {
   static final Tally TALLY = new Tally(Thread.currentThread());
+  static final MeterClock CLOCK = new MeterClock();
 
   private Calls() {}
 
   public static long nanoTime() {
     onClockRead();
-    return System.nanoTime();
+    return CLOCK.nanoTime(TALLY.isCounting());
   }
 
   public static long currentTimeMillis() {

@@ -22,6 +22,9 @@ public interface Meter extends AutoCloseable {
   /** Sends this many orders at once, and returns when all are answered. */
   void trade(int orders);
 
+  /** Lets the build's time pass with its work, so that timers add no more calls on a slow host. */
+  void stepClock();
+
   /** Keeps the cluster connected. Call this every few milliseconds while another meter trades. */
   void keepAlive();
 

@@ -173,6 +173,11 @@ public final class OneThreadMeter implements Meter, AnswerListener {
   }
 
   @Override
+  public void stepClock() {
+    Calls.CLOCK.startStepping();
+  }
+
+  @Override
   public void keepAlive() {
     cluster.poll();
   }
@@ -203,6 +208,7 @@ public final class OneThreadMeter implements Meter, AnswerListener {
 
   @Override
   public void close() {
+    Calls.CLOCK.stopStepping();
     cluster.close();
   }
 }
