@@ -40,9 +40,13 @@ record GatewayConfig(
    * Parses the settings and their files, or throws a {@link SettingsException}.
    *
    * @param needRestart the keys of the changed settings that do not apply yet
+   * @param repeated the keys that the settings file sets more than once
    */
   static GatewayConfig of(
-      Settings settings, Map<Setting, FileContent> files, List<String> needRestart) {
+      Settings settings,
+      Map<Setting, FileContent> files,
+      List<String> needRestart,
+      Set<String> repeated) {
     // An empty value removes the last user, whereas a missing line may be a truncated file.
     boolean isEmptied =
         settings.isGiven(Setting.GATEWAY_USERS) && settings.get(Setting.GATEWAY_USERS).isEmpty();
@@ -54,6 +58,9 @@ record GatewayConfig(
           "Restart the gateway to change "
               + String.join(", ", needRestart)
               + ". All other changes are in force.");
+    }
+    for (String key : repeated) {
+      warnings.add("Only the last line that sets " + key + " counts. Merge its lines into one.");
     }
     warnOfUnknown(Setting.GATEWAY_RATE_MAX_USERS, rates.keySet(), users, warnings);
     Map<String, Optional<UserTarget>> queryUsers = queryUsers(settings);

@@ -2,6 +2,7 @@ package io.hotpair.gateway;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.config.SettingsException;
 import io.hotpair.gateway.access.FileContent;
 import io.hotpair.gateway.access.GatewayFiles;
 import io.hotpair.gateway.access.Reloader;
@@ -22,11 +23,15 @@ final class LiveSettings {
           Setting.GATEWAY_CLIENT_CA);
 
   private final Settings started;
+  private final Map<String, List<String>> repeatedAtLaunch;
+  private final Map<String, UserTarget> usersAtLaunch;
   private final GatewayFiles reader = new GatewayFiles();
 
   LiveSettings(Settings started) {
-    GatewayConfig.users(started); // only a running gateway may be without users
+    // Only a running gateway may be without users.
+    usersAtLaunch = GatewayConfig.users(started);
     this.started = started.inEffect();
+    repeatedAtLaunch = started.repeatedKeys();
   }
 
   Reloader.Reading<GatewayConfig> read(Settings newest) {
@@ -52,8 +57,36 @@ final class LiveSettings {
     }
     List<String> values = Stream.of(Setting.values()).map(given::get).toList();
     return new Reloader.Reading<>(
-        List.of(values, given.isGiven(Setting.GATEWAY_USERS), files),
-        () -> GatewayConfig.of(settings, files, needRestart));
+        List.of(values, given.isGiven(Setting.GATEWAY_USERS), newest.repeatedKeys(), files),
+        () -> {
+          newest.repeatedKeys().forEach(this::requireAsAtLaunch);
+          GatewayConfig config =
+              GatewayConfig.of(settings, files, needRestart, newest.repeatedKeys().keySet());
+          config.users().values().forEach(target -> requirePossible(target, settings));
+          return config;
+        });
+  }
+
+  /**
+   * A second list of users would disconnect those of the first, and a removal from the first would
+   * have no effect. Lines that the launch has accepted must not block other changes.
+   */
+  private void requireAsAtLaunch(String key, List<String> values) {
+    if (!values.equals(repeatedAtLaunch.get(key))) {
+      throw new SettingsException(
+          "the settings file sets " + key + " more than once. Merge these lines into one.");
+    }
+  }
+
+  /**
+   * Stray text after a stream's name would change the user's target, and so disconnect the user.
+   */
+  private void requirePossible(UserTarget target, Settings settings) {
+    if (target.isImpossibleStream() && !usersAtLaunch.containsValue(target)) {
+      throw settings.refuse(
+          Setting.GATEWAY_USERS,
+          "'" + target.value() + "' is not a stream's name. Use a-z, then a-z, 0-9, . and -");
+    }
   }
 
   private boolean isLive(Setting setting, Settings given) {

@@ -24,6 +24,11 @@ record UserTarget(Kind kind, String value) {
     };
   }
 
+  /** Returns whether this is a stream whose name no service can declare. */
+  boolean isImpossibleStream() {
+    return kind == Kind.STREAM && !value.matches("[a-z][a-z0-9.-]*");
+  }
+
   private static boolean isLong(String digits) {
     return Long.parseUnsignedLong(digits) >= 0;
   }

@@ -43,6 +43,54 @@ class GatewayConfigTest {
         "{ALICE=session:desk:1, F=owner:7, MD=stream:trades}", start(written).users().toString());
   }
 
+  private static Settings load(Path directory, String text) throws IOException {
+    return Settings.load(Files.writeString(directory.resolve("gateway.properties"), text));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "a=session:a, \\\n  # b=session:b, \\\n  md=stream:s",
+        "a=session:a,\\\r\n#b=session:b,\\\r\n! Bob's gone\r\nmd=stream:s",
+        "\\\n# b=session:b, \\\n a=session:a, md=stream:s",
+        "a=session:a, md=stream:s, \\\n# b=session:b",
+        "a=session:a, md=stream:s\\\n#b",
+        "a=session:a, \\ \n md=stream:s, \\\t",
+        "md=stream:s\u200b,\u00a0a\t=session:a",
+        "md=stream:\ufeffs\u00a0, \\\u200b\n\u00a0# b=session:b, \\\n\u2060a=session:a"
+      })
+  void shouldReadAListAsItLooksInAnEditor(String list, @TempDir Path directory) throws IOException {
+    String text = "hotpair.gateway.users = " + list + "\nhotpair.gateway.rate.max = 5";
+    GatewayConfig config = change(settings, load(directory, text));
+    assertEquals("{A=session:a, MD=stream:s}", config.users().toString());
+    assertEquals(5, config.defaultRate());
+  }
+
+  @Test
+  void shouldRefuseARepeatedKeyUnlessItIsUnchangedSinceTheLaunch(@TempDir Path directory)
+      throws IOException {
+    String twice = "hotpair.gateway.users=a=session:a\nhotpair.gateway.users=b=session:b\n";
+    Settings repeated = load(directory, twice);
+    assertFails(SettingsException.class, () -> change(settings, repeated), "users more than once");
+
+    GatewayConfig config = change(repeated, load(directory, twice + "hotpair.gateway.rate.max=5"));
+    assertEquals(Set.of("B"), config.users().keySet());
+    assertEquals(5, config.defaultRate());
+    assertContains(config.warning(), "Only the last line that sets hotpair.gateway.users counts");
+    for (String entry : Set.of("a=session:a", "b=session:b")) {
+      Settings edited = load(directory, twice.replace(entry, ""));
+      assertFails(SettingsException.class, () -> change(repeated, edited), "users more than once");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"s#old", "s ! old", "s\u3164"})
+  void shouldRefuseStrayTextAfterAStreamExceptAtLaunch(String name) throws IOException {
+    Settings edited = settings.with(Setting.GATEWAY_USERS, "md=stream:" + name);
+    assertFails(SettingsException.class, () -> change(settings, edited), "not a stream's name");
+    assertEquals(Set.of("MD"), start(edited).users().keySet());
+  }
+
   @Test
   void shouldRemoveAUserWhoseRateLimitWasForgotten() throws IOException {
     Settings limited =

@@ -5,30 +5,39 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
+import java.io.StringReader;
+import java.io.StringWriter;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 
-/** Reads a {@code .properties} file that a person has edited. */
-final class PropertiesText {
-  private PropertiesText() {}
-
+/**
+ * A {@code .properties} file that a person has edited.
+ *
+ * @param values each key's last raw value.
+ * @param repeated all raw values of each key that the file sets more than once.
+ */
+record PropertiesText(Map<String, String> values, Map<String, List<String>> repeated) {
   /**
-   * Returns the file's raw values by key. Whitespace around each key is removed.
+   * Reads a file. Whitespace around each key is removed.
    *
    * @param what describes the file in error messages.
    * @throws SettingsException if the file cannot be read.
    */
-  static Map<String, String> read(String what, Path file) {
-    Properties properties = new Properties();
+  static PropertiesText read(String what, Path file) {
     try (InputStream text = TextEncoding.utf8(Files.newInputStream(file));
         Reader reader = new InputStreamReader(text, StandardCharsets.UTF_8.newDecoder())) {
-      properties.load(reader);
+      StringWriter content = new StringWriter();
+      reader.transferTo(content);
+      return parse(content.toString());
     } catch (CharacterCodingException e) {
       throw new SettingsException(what + " " + file + " is not in UTF-8: save it as UTF-8");
     } catch (NoSuchFileException e) {
@@ -39,10 +48,22 @@ final class PropertiesText {
     } catch (IllegalArgumentException e) {
       throw new SettingsException(what + " " + file + " cannot be read: " + e.getMessage());
     }
-    Map<String, String> lines = new TreeMap<>();
-    for (String name : properties.stringPropertyNames()) {
-      lines.put(WrittenValue.strip(name), properties.getProperty(name));
+  }
+
+  private static PropertiesText parse(String text) throws IOException {
+    Map<String, String> last = new TreeMap<>();
+    Map<String, List<String>> all = new TreeMap<>();
+    for (String line : LogicalLines.of(text)) {
+      Properties parsed = new Properties();
+      parsed.load(new StringReader(line));
+      for (String name : parsed.stringPropertyNames()) {
+        String key = WrittenValue.strip(name);
+        last.put(key, parsed.getProperty(name));
+        all.computeIfAbsent(key, any -> new ArrayList<>()).add(parsed.getProperty(name));
+      }
     }
-    return lines;
+    all.values().removeIf(given -> given.size() == 1);
+    all.replaceAll((key, given) -> List.copyOf(given));
+    return new PropertiesText(last, Collections.unmodifiableMap(all));
   }
 }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.config;
 
+import io.hotpair.engine.internal.text.TextEncoding;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * An immutable set of values for the {@link Setting}s. In order of precedence, a value comes from
@@ -34,10 +36,17 @@ public final class Settings {
 
   private final Map<Setting, String> values;
   private final String origin;
+  private final Map<String, List<String>> repeatedKeys;
 
   private Settings(Map<Setting, String> values, String origin) {
+    this(values, origin, Map.of());
+  }
+
+  private Settings(
+      Map<Setting, String> values, String origin, Map<String, List<String>> repeatedKeys) {
     this.values = values;
     this.origin = origin;
+    this.repeatedKeys = repeatedKeys;
   }
 
   /**
@@ -55,19 +64,20 @@ public final class Settings {
    * Loads a settings file. This process's system properties override the file's values.
    *
    * @param file a file in {@link Properties} format, encoded in UTF-8 or UTF-16. Values may be
-   *     quoted. A comment must be on its own line.
+   *     quoted. A comment must be on its own line. If a key is repeated, its last value counts.
    * @throws SettingsException if the file cannot be read, or contains an unknown key or a malformed
    *     value.
    */
   public static Settings load(Path file) {
     Map<Setting, String> values = new EnumMap<>(Setting.class);
-    PropertiesText.read("settings file", file)
+    PropertiesText read = PropertiesText.read("settings file", file);
+    read.values()
         .forEach(
             (key, text) -> {
               Setting setting = named(key, file + ": ");
               values.put(setting, WrittenValue.read(setting, text, file.toString()));
             });
-    return new Settings(values, file.toString()).withSystemProperties();
+    return of(values, file.toString(), read.repeated());
   }
 
   /**
@@ -115,8 +125,9 @@ public final class Settings {
   }
 
   /** Returns settings with values that are already parsed, overridden by the system properties. */
-  static Settings of(Map<Setting, String> values, String origin) {
-    return new Settings(values, origin).withSystemProperties();
+  static Settings of(
+      Map<Setting, String> values, String origin, Map<String, List<String>> repeatedKeys) {
+    return new Settings(values, origin, repeatedKeys).withSystemProperties();
   }
 
   private Settings withSystemProperties() {
@@ -127,7 +138,7 @@ public final class Settings {
         merged.put(setting, WrittenValue.read(setting, System.getProperty(key), "system property"));
       }
     }
-    return new Settings(merged, origin);
+    return new Settings(merged, origin, repeatedKeys);
   }
 
   private static boolean isOfScripts(String key) {
@@ -143,7 +154,8 @@ public final class Settings {
   static Setting named(String key, String where) {
     Setting setting = Setting.of(key);
     if (setting == null) {
-      throw new SettingsException(where + "there is no setting '" + key + "'" + nearest(key));
+      throw new SettingsException(
+          where + "there is no setting '" + TextEncoding.visible(key) + "'" + nearest(key));
     }
     return setting;
   }
@@ -165,7 +177,7 @@ public final class Settings {
   public Settings with(Setting setting, Object value) {
     Map<Setting, String> merged = copy();
     merged.put(setting, textOf(setting, value));
-    return new Settings(merged, origin);
+    return new Settings(merged, origin, repeatedKeys);
   }
 
   private static String textOf(Setting setting, Object value) {
@@ -227,19 +239,28 @@ public final class Settings {
   }
 
   /**
-   * Returns one warning for each retired setting that was given. A warning describes the behaviour
-   * that replaced the setting.
+   * Returns the keys that the settings file sets more than once, each with its values in the file's
+   * order. Only the last value counts.
    */
-  public List<String> warnings() {
-    return values.keySet().stream()
-        .filter(setting -> !setting.hasEffect())
-        .map(setting -> setting.key() + " has no effect: remove it. " + setting.meaning())
-        .toList();
+  public Map<String, List<String>> repeatedKeys() {
+    return repeatedKeys;
   }
 
   /**
-   * Returns a copy of these settings without the retired settings that {@link #warnings} reports.
+   * Returns one warning for each repeated key, and for each retired setting that was given. The
+   * latter describes the behaviour that replaced the setting.
    */
+  public List<String> warnings() {
+    String remedy = " more than once, and only the last line counts. Remove the others.";
+    return Stream.concat(
+            repeatedKeys.keySet().stream().map(key -> origin + " sets " + key + remedy),
+            values.keySet().stream()
+                .filter(setting -> !setting.hasEffect())
+                .map(setting -> setting.key() + " has no effect: remove it. " + setting.meaning()))
+        .toList();
+  }
+
+  /** Returns a copy of these settings without the ignored values that {@link #warnings} reports. */
   public Settings inEffect() {
     Map<Setting, String> left = copy();
     left.keySet().removeIf(setting -> !setting.hasEffect());

@@ -65,13 +65,13 @@ final class SystemFile {
   record Component(
       String name, List<String> hosts, boolean isPreferring, Map<Setting, String> own) {}
 
-  SystemFile(String origin, Map<String, String> lines) {
+  SystemFile(String origin, PropertiesText lines) {
     this.origin = origin;
     Map<Setting, String> shared = new TreeMap<>();
     Map<String, Map<Setting, String>> own = new TreeMap<>();
     Map<String, String> plan = new TreeMap<>();
-    lines.forEach((key, text) -> sort(key, text, shared, own, plan));
-    common = Settings.of(shared, origin);
+    lines.values().forEach((key, text) -> sort(key, text, shared, own, plan));
+    common = Settings.of(shared, origin, lines.repeated());
     name = plan.getOrDefault("system.name", "system");
     require(NAME.matcher(name).matches(), "system.name", name, "may contain only a-z, 0-9 and -");
     hosts = hostsOf(plan.getOrDefault("system.hosts", ""));

@@ -20,7 +20,7 @@ final class WrittenValue {
    * Matches whitespace, including the non-breaking and zero-width characters that {@link
    * String#strip} keeps.
    */
-  private static final String BLANK = "[\\p{Z}\\s\\p{Cf}]";
+  static final String BLANK = "[\\p{Z}\\s\\p{Cf}]";
 
   private static final Pattern BLANK_ENDS = Pattern.compile("^" + BLANK + "+|" + BLANK + "+$");
 

@@ -463,9 +463,9 @@ public enum NoticeCode {
       "Timestamps follow the earlier clock, so they may be wrong and timers may fire late.",
       "Correct the clocks, and keep them synchronized with NTP. No restart is needed."),
   SETTING_IGNORED(
-      "The settings contain a retired setting.",
-      "None: the setting is ignored.",
-      "Remove the setting."),
+      "The settings contain a retired setting, or repeat a key.",
+      "A retired setting is ignored. Only the last line of a repeated key counts.",
+      "Remove the ignored lines."),
   SERVICE_UPGRADE_PENDING(
       "The primary supports a newer rules version, but a node is missing or runs an older build.",
       "The older version stays in effect. Other changes can still prevent a rollback.",

@@ -1,5 +1,6 @@
 package io.hotpair.engine.config;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +10,8 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -169,6 +172,36 @@ class SettingsFileTest {
     Path file = directory.resolve("stored.properties");
     Settings.defaults().with(setting, setting.defaultValue()).store(file);
     assertTrue(Settings.load(file).isGiven(setting));
+  }
+
+  @Test
+  void shouldUseTheLastOfARepeatedKeyAndWarn() throws IOException {
+    Settings settings =
+        load("hotpair.dir=/a\nhotpair.dir\u200b=/b\nhotpair.dir: /c").with(Setting.MTU, 8192);
+    assertEquals("/c", settings.get(Setting.DIR));
+    assertEquals(Map.of("hotpair.dir", List.of("/a", "/b", "/c")), settings.repeatedKeys());
+    assertContains(settings.warnings().get(0), "node.properties sets hotpair.dir more than once");
+    assertEquals(List.of(), settings.inEffect().warnings());
+  }
+
+  @Test
+  void shouldReadASystemFileByTheSameRules() throws IOException {
+    String text =
+        "system.components=x\nsystem.hosts=a=h1,\\\n#b=h2,\\\nc=h3,\\\n#d=h4\nsystem.components=y";
+    SystemSettings system = SystemSettings.load(Files.writeString(directory.resolve("s"), text));
+    assertEquals(List.of("a", "c"), system.hosts());
+    assertContains(system.component("y").warnings().get(0), "system.components more than once");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/n\\\n  #1", "\"/n\\\r\n#1\"", "/n#1\\", "/n#1\n\u00a0\n\ufeff# \\"})
+  void shouldFindNoCommentInAContinuedPath(String text) throws IOException {
+    assertEquals("/n#1", load("hotpair.dir = " + text).get(Setting.DIR));
+  }
+
+  @Test
+  void shouldShowAnInvisibleCharacterInAnUnknownKey() throws IOException {
+    refuse("hotpair.\u200bdir = /n", "'hotpair.<U+200B>dir'");
   }
 
   private String refuse(String line, String... parts) throws IOException {

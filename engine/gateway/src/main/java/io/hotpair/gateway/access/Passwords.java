@@ -47,7 +47,7 @@ public final class Passwords {
     name = setting + " " + file.path();
     String text;
     try {
-      text = file.text().replaceAll("\\h", " ");
+      text = file.text().replaceAll("\\h", " ").replaceAll("\\p{Cf}", "");
     } catch (IOException e) {
       throw new IOException(setting + " " + e.getMessage() + ". Create it with " + command, e);
     }

@@ -50,26 +50,25 @@ public final class SettingsOptions {
       description = "The host to use, with --system. Give 'watchdog' for the watchdog's host.")
   private String host;
 
-  private Settings inForce;
+  private Settings given;
 
   /**
    * Returns the effective settings. Any setting that would have no effect is omitted. The first
    * call prints a warning for each omitted setting.
    */
   public Settings settings() {
-    if (inForce == null) {
-      Settings given = read();
+    return given().inEffect();
+  }
+
+  /** Like {@link #settings}, but omits nothing. */
+  public Settings given() {
+    if (given == null) {
+      given = read();
       PrintWriter err = command.commandLine().getErr();
       given.warnings().forEach(warning -> err.println("hotpair: " + warning));
       err.flush();
-      inForce = given.inEffect();
     }
-    return inForce;
-  }
-
-  /** Returns the file that {@code --system} or {@code --config} names, if any. */
-  public Optional<Path> file() {
-    return Optional.ofNullable(systemFile == null ? file : systemFile);
+    return given;
   }
 
   /** Returns whether {@code --system} was given. */

@@ -105,7 +105,7 @@ public final class GatewayCommand extends Subcommand {
   private SoupGateway launch(Settings settings) {
     try {
       return SoupGateway.launch(
-          settings, options::read, line -> printError(Instant.now() + " " + line));
+          options.given(), options::read, line -> printError(Instant.now() + " " + line));
     } catch (IOException e) {
       throw new CommandException(
           "the gateway cannot listen on "

@@ -12,13 +12,11 @@ import io.hotpair.engine.report.Json;
 import io.hotpair.transport.TransportException;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -97,10 +95,6 @@ public final class DoctorCommand extends Subcommand {
     try {
       Settings settings = options.read();
       report(SettingsChecks.values(settings));
-      Optional<Path> file = options.file().filter(Files::isRegularFile); // a pipe is empty now
-      if (file.isPresent()) {
-        report(SettingsChecks.duplicates(file.get()));
-      }
       if (count(Finding.Level.FAIL) == 0) {
         check(Setup.of(settings.inEffect()));
         return conclude(count(Finding.Level.FAIL) == 0 ? 0 : 1);

@@ -6,24 +6,15 @@ import io.hotpair.engine.config.SettingsException;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.PinnedAgent;
 import io.hotpair.engine.internal.launch.ReplicaSettings;
-import io.hotpair.engine.internal.text.TextEncoding;
 import io.hotpair.engine.internal.watchdog.WatchdogSettings;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.gateway.SoupGateway;
 import io.hotpair.transport.channel.Topology;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Properties;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Validates settings with the code that reads them when a process starts. */
@@ -33,26 +24,6 @@ final class SettingsChecks {
   private static final Pattern VARIABLE = Pattern.compile("\\$\\([\\w.-]+\\)");
 
   private SettingsChecks() {}
-
-  /** Finds the keys that a file sets more than once. The file must have been loaded before. */
-  static List<Finding> duplicates(Path file) throws IOException {
-    Set<Finding> findings = new LinkedHashSet<>();
-    Properties properties =
-        new Properties() {
-          @Override
-          public synchronized Object put(Object key, Object value) {
-            if (containsKey(key)) {
-              String text = " more than once, and only the last line counts. Remove the others.";
-              findings.add(Finding.warn(CHECK, file + " sets " + key + text));
-            }
-            return super.put(key, value);
-          }
-        };
-    try (InputStream text = TextEncoding.utf8(Files.newInputStream(file))) {
-      properties.load(new InputStreamReader(text, StandardCharsets.UTF_8));
-    }
-    return List.copyOf(findings);
-  }
 
   /** Checks a gateway's settings and files, if there are any. */
   static List<Finding> gateway(Setup setup) {
