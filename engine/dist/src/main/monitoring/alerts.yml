@@ -186,6 +186,20 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: the gateway is down or reaches no serving cluster; its clients need another gateway"
           action: Read the gateway's page /ready for the cause. If the page does not respond, restart the gateway.
+      - alert: HotpairGatewayCertificateExpires
+        expr: hotpair_gateway_certificate_remaining_seconds < 30 * 86400
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }}: a certificate in the gateway's {{ $labels.file }} has {{ $value | humanizeDuration }} left; then logins fail"
+          action: Renew the certificate that the gateway's log names. See docs/gateway.md.
+      - alert: HotpairGatewaySettingsNotApplied
+        expr: hotpair_gateway_settings_not_applied == 1
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }}: the gateway's files are not fully in force, so a removed user may still trade"
+          action: Fix the cause that SETTINGS_NOT_APPLIED names in the gateway's log.
       - alert: HotpairConsoleGone
         expr: up{job="hotpair"} == 0
         for: 1m

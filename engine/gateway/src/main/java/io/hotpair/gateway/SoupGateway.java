@@ -135,6 +135,22 @@ public final class SoupGateway implements AutoCloseable {
     return reloader.notice();
   }
 
+  /**
+   * Returns a warning if a certificate is invalid or expires within 30 days, and otherwise null.
+   * The gateway also logs the warning daily. Thread-safe.
+   */
+  public @Nullable String certificateNotice() {
+    return reloader.certificates().notice();
+  }
+
+  /**
+   * Returns for how many seconds the certificates stay valid, or 0 if they are invalid. The keys
+   * are {@code keystore} and {@code client.ca}, if the settings name those files. Thread-safe.
+   */
+  public Map<String, Long> certificateSecondsLeft() {
+    return reloader.certificates().secondsLeft();
+  }
+
   /** Returns the address on which the gateway listens, with the chosen port if 0 was given. */
   public InetSocketAddress address() {
     return new InetSocketAddress(address.getAddress(), acceptor.port());

@@ -84,6 +84,24 @@ class GatewayAccessTest extends GatewayFixture {
     assertEquals(1, gateway.status().logins());
   }
 
+  @Test
+  void shouldRejectAndReportAListedCertificateThatHasExpired() throws Exception {
+    TestIdentity server = TestIdentity.create(directory, "localhost");
+    TestIdentity alice = TestIdentity.create(directory, "alice", "-startdate", "-1y");
+    gateway =
+        new RunningGateway(
+            Settings.defaults()
+                .with(Setting.PORT_BASE, Group.freePortBase())
+                .with(Setting.GATEWAY_KEYSTORE, server.keystore())
+                .with(Setting.GATEWAY_KEYSTORE_PASSWORD_FILE, server.password())
+                .with(Setting.GATEWAY_CLIENT_CA, alice.certificate()));
+    assertTrue(gateway.hasLogged("CERTIFICATE_INVALID: In hotpair.gateway.client.ca, 'CN=alice'"));
+    try (Socket socket = logIn(alice.context(server), "alice")) {
+      assertArrayEquals(new byte[] {'J', 'A'}, packet(socket));
+    }
+    gateway.awaitLogged("ALICE is disconnected: its certificate 'CN=alice' expired at");
+  }
+
   private Socket logIn(SSLContext tls, String user) throws IOException {
     InetSocketAddress address = gateway.address();
     Socket socket = tls.getSocketFactory().createSocket(address.getAddress(), address.getPort());

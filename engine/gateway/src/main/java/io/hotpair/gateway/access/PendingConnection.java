@@ -112,8 +112,9 @@ final class PendingConnection<L extends Login> implements AutoCloseable {
       return CompletableFuture.completedFuture(false);
     }
     if (channel instanceof EncryptedChannel encrypted) {
-      if (!Objects.requireNonNull(access.tls()).trusts(encrypted.session())) {
-        failure = "its certificate is not trusted any more";
+      String refusal = Objects.requireNonNull(access.tls()).refusal(encrypted.session());
+      if (refusal != null) {
+        failure = refusal;
         return CompletableFuture.completedFuture(false);
       }
       if (!encrypted.mayLogInAs(login.user())) {

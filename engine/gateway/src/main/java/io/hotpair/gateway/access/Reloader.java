@@ -13,10 +13,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Rereads a gateway's files on a background thread, and hands each valid change to the gateway's
  * thread. A change counts once two consecutive reads agree, because editors truncate a file before
- * they write it.
+ * they write it. The same thread warns of certificates that expire.
  */
 public final class Reloader<T extends Reloader.Config> implements AutoCloseable {
   private static final long INTERVAL_MS = 400;
+  private static final long REMINDER_NS = TimeUnit.DAYS.toNanos(1);
   private static final String CODE = "SETTINGS_NOT_APPLIED: ";
 
   /** A validated, immutable configuration. */
@@ -49,6 +50,8 @@ public final class Reloader<T extends Reloader.Config> implements AutoCloseable 
   private final Semaphore requests = new Semaphore(0);
   private Object lastRead;
   private Object lastParsed;
+  private @Nullable String certificateNotice;
+  private long certificateNoticeNs;
   private volatile T latest;
   private volatile T inForce;
   private volatile long checkedAtNs;
@@ -71,6 +74,7 @@ public final class Reloader<T extends Reloader.Config> implements AutoCloseable 
     inForce = latest;
     checkedAtNs = clock.nanoTime();
     report(latest.warning(), true);
+    warnOfCertificates();
   }
 
   public void start() {
@@ -115,6 +119,23 @@ public final class Reloader<T extends Reloader.Config> implements AutoCloseable 
     return notice;
   }
 
+  /** Returns the present state of the certificates that are in force. Thread-safe. */
+  public CertificateStatus certificates() {
+    Tls tls = access().tls();
+    return tls == null ? CertificateStatus.WITHOUT_TLS : tls.status();
+  }
+
+  private void warnOfCertificates() {
+    String text = certificates().notice();
+    long nowNs = clock.nanoTime();
+    if (text != null
+        && (!text.equals(certificateNotice) || nowNs - certificateNoticeNs >= REMINDER_NS)) {
+      certificateNoticeNs = nowNs;
+      log.accept(text);
+    }
+    certificateNotice = text;
+  }
+
   private void run() {
     try {
       while (!thread.isShutdown()) {
@@ -137,6 +158,7 @@ public final class Reloader<T extends Reloader.Config> implements AutoCloseable 
       }
       checkedAtNs = startNs;
     }
+    warnOfCertificates();
   }
 
   private Reading<T> read() {
@@ -162,18 +184,19 @@ public final class Reloader<T extends Reloader.Config> implements AutoCloseable 
       report(next.warning(), isRequested);
       log.accept("the settings are reloaded");
     } catch (IOException | RuntimeException | Error e) {
+      // Each refused edit is logged, even for an old fault: the edit may have removed a user.
       report(
           "The earlier settings, passwords and certificates stay in force until you fix this: "
               + Objects.requireNonNullElse(e.getMessage(), e.toString()),
-          isRequested);
+          true);
     }
   }
 
-  private void report(@Nullable String problem, boolean isRequested) {
+  private void report(@Nullable String problem, boolean mustLog) {
     String before = notice;
     String text = problem == null ? null : CODE + problem;
     notice = text;
-    if (text != null && (isRequested || !text.equals(before))) {
+    if (text != null && (mustLog || !text.equals(before))) {
       log.accept(text);
     }
   }

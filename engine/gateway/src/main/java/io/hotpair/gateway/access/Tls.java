@@ -7,27 +7,33 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.InstantSource;
 import java.util.Arrays;
-import java.util.Collections;
-import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A server's TLS key, and optionally the authorities that sign its clients' certificates.
- *
- * @param clients null if clients need no certificate
- */
-public record Tls(SSLContext context, @Nullable X509TrustManager clients) {
+/** A server's TLS keys, and optionally the authorities that sign its clients' certificates. */
+public final class Tls {
   private static final byte DER_SEQUENCE = 0x30;
+
+  private final ServerKeys keys;
+  private final @Nullable ClientAuthorities clients;
+  private final InstantSource clock;
+  private final SSLContext context;
+
+  Tls(KeyStore store, char[] secret, @Nullable KeyStore clientAuthorities, InstantSource clock)
+      throws IOException, GeneralSecurityException {
+    this.clock = clock;
+    keys = new ServerKeys(store, secret, clock);
+    clients = clientAuthorities == null ? null : new ClientAuthorities(clientAuthorities);
+    context = SSLContext.getInstance("TLS");
+    context.init(new KeyManager[] {keys}, clients == null ? null : clients.trustManagers(), null);
+  }
 
   /**
    * Parses the files.
@@ -45,28 +51,7 @@ public record Tls(SSLContext context, @Nullable X509TrustManager clients) {
             : password.text().lines().findFirst().orElse("").toCharArray();
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(new ByteArrayInputStream(keystore.bytes()), secret);
-    requireKey(store);
-    KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    keys.init(store, secret);
-    TrustManager[] trust = null;
-    if (clientAuthorities != null) {
-      TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-      factory.init(clientAuthorities);
-      trust = factory.getTrustManagers();
-    }
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(keys.getKeyManagers(), trust, null);
-    return new Tls(context, trust == null ? null : (X509TrustManager) trust[0]);
-  }
-
-  /** The JDK accepts a keystore without a key, and then fails every handshake. */
-  private static void requireKey(KeyStore store) throws IOException, GeneralSecurityException {
-    for (String alias : Collections.list(store.aliases())) {
-      if (store.isKeyEntry(alias) && store.getCertificate(alias) != null) {
-        return;
-      }
-    }
-    throw new IOException("it has no private key with a certificate");
+    return new Tls(store, secret, clientAuthorities, InstantSource.system());
   }
 
   /** Parses one or more certificates in PEM format, or one in DER format. */
@@ -89,21 +74,24 @@ public record Tls(SSLContext context, @Nullable X509TrustManager clients) {
   }
 
   /**
-   * Returns whether these authorities trust a session's client. The handshake does not show that if
-   * it began before the authorities changed, or has resumed an earlier session.
+   * Returns why a session's client is not trusted now, or null if it is. The handshake does not
+   * show that if it began before the authorities changed, or has resumed an earlier session.
    */
-  boolean trusts(SSLSession session) throws IOException {
+  @Nullable String refusal(SSLSession session) throws IOException {
     if (clients == null) {
-      return true;
+      return null;
     }
     Certificate[] chain = session.getPeerCertificates();
-    try {
-      clients.checkClientTrusted(
-          Arrays.copyOf(chain, chain.length, X509Certificate[].class), "UNKNOWN");
-      return true;
-    } catch (CertificateException e) {
-      return false;
-    }
+    return clients.refusal(
+        Arrays.copyOf(chain, chain.length, X509Certificate[].class), clock.instant());
+  }
+
+  CertificateStatus status() {
+    return CertificateStatus.of(keys, clients, clock.instant());
+  }
+
+  SSLContext context() {
+    return context;
   }
 
   SSLEngine newEngine() {

@@ -73,13 +73,17 @@ class EncryptedChannelIT {
     }
   }
 
+  private static Tls load(TestIdentity gateway) throws Exception {
+    return Tls.load(FileContent.of(gateway.keystore()), FileContent.of(gateway.password()), null);
+  }
+
   @Test
   void shouldDeliverEachByteOnceToASlowReaderBeforeItCountsAsWritten() throws Exception {
     TestIdentity gateway = TestIdentity.create(directory, "localhost");
     SSLContext context = gateway.context(gateway);
     ByteBuffer up = ByteBuffer.allocate(3_000);
     ByteBuffer down = ByteBuffer.allocate(3_000);
-    EncryptedChannel server = new EncryptedChannel(new End(up, down), new Tls(context, null));
+    EncryptedChannel server = new EncryptedChannel(new End(up, down), load(gateway));
     TlsChannel client = ClientTlsChannel.newBuilder(new End(down, up), context).build();
 
     byte[] sent = new byte[100_000];
@@ -112,13 +116,13 @@ class EncryptedChannelIT {
     for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
       Files.writeString(gateway.password(), "\uFEFF" + TestIdentity.SECRET + "\r\n", charset);
       Files.writeString(gateway.certificate(), "\uFEFF" + pem + pem, charset);
-      assertEquals("TLS", gateway.context(gateway).getProtocol());
+      assertEquals("TLS", load(gateway).context().getProtocol());
       assertEquals(2, Tls.certificates(FileContent.of(gateway.certificate())).size());
     }
     try (OutputStream file = Files.newOutputStream(gateway.keystore())) {
       Tls.certificates(FileContent.of(gateway.certificate()))
           .store(file, TestIdentity.SECRET.toCharArray());
     }
-    assertFails(IOException.class, () -> gateway.context(gateway), "it has no private key");
+    assertFails(IOException.class, () -> load(gateway), "it has no private key");
   }
 }

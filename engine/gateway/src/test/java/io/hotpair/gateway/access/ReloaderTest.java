@@ -79,4 +79,17 @@ class ReloaderTest {
     check(ALICE + BOB, 2);
     assertNull(reloader.notice());
   }
+
+  @Test
+  void shouldNotRemoveAPasswordForAnInvisibleCharacter() throws IOException {
+    check("\u200b" + ALICE.replace("alice", "alice\u200e") + BOB, 2);
+    assertTrue(reloader.poll().passwords().verify("r", "alice", PASSWORD));
+  }
+
+  @Test
+  void shouldLogEachEditThatAnOldFaultBlocks() throws IOException {
+    check("faulty\n" + ALICE + BOB, 4);
+    check("faulty\n" + ALICE, 4);
+    assertEquals(List.of(reloader.notice(), reloader.notice()), log);
+  }
 }

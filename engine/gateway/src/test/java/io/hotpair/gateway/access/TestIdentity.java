@@ -6,19 +6,23 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.Base64;
 import java.util.List;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 /** A key with a self-signed certificate, for a gateway or a client. */
 public record TestIdentity(Path keystore, Path password, Path certificate) {
   static final String SECRET = "test-secret";
 
-  public static TestIdentity create(Path directory, String name) throws Exception {
+  public static TestIdentity create(Path directory, String name, String... keytoolOptions)
+      throws Exception {
     Path keystore = Files.createTempDirectory(directory, name).resolve("keys.p12");
     Program.of(
             Program.JAVA.resolveSibling("keytool"),
             "-J-XX:TieredStopAtLevel=1",
             List.of("-genkeypair", "-alias", "key", "-keyalg", "EC", "-dname", "CN=" + name),
-            List.of("-storetype", "PKCS12", "-storepass", SECRET, "-keystore", keystore))
+            List.of("-storetype", "PKCS12", "-storepass", SECRET, "-keystore", keystore),
+            List.of(keytoolOptions))
         .expect(0);
     byte[] encoded = open(keystore).getCertificate("key").getEncoded();
     String pem =
@@ -37,10 +41,16 @@ public record TestIdentity(Path keystore, Path password, Path certificate) {
 
   /** Returns a context that presents this identity, and trusts only the peer. */
   public SSLContext context(TestIdentity peer) throws Exception {
-    return Tls.load(
-            FileContent.of(keystore),
-            FileContent.of(password),
-            Tls.certificates(FileContent.of(peer.certificate)))
-        .context();
+    return context(open(keystore), Tls.certificates(FileContent.of(peer.certificate)));
+  }
+
+  static SSLContext context(KeyStore own, KeyStore trusted) throws Exception {
+    KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
+    keys.init(own, SECRET.toCharArray());
+    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+    trust.init(trusted);
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+    return context;
   }
 }

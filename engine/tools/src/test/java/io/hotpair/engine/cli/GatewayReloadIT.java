@@ -30,19 +30,7 @@ class GatewayReloadIT {
     Path config = Files.writeString(directory.resolve("gateway.properties"), USERS);
     processes = new Processes(directory);
     try {
-      gateway =
-          processes.start(
-              "gateway",
-              Program.java(
-                      List.of("-Xmx256m"),
-                      Hotpair.class,
-                      "gateway",
-                      "--config=" + config,
-                      "--set=hotpair.port.base=" + Group.freePortBase(),
-                      "--set=hotpair.gateway.listen=127.0.0.1:0",
-                      "--set=hotpair.gateway.status.listen=127.0.0.1:0")
-                  .receivingHangups());
-      String url = awaitLogged("/status").replaceAll("(?s).*status at (\\S+)/status.*", "$1");
+      String url = launch(config);
       Program.of("sh", "-c", "kill -HUP " + gateway.pid()).expect(0);
       awaitLogged("the settings are reloaded");
 
@@ -58,6 +46,64 @@ class GatewayReloadIT {
     } finally {
       processes.close();
     }
+  }
+
+  @Test
+  void shouldRenewACertificateDespiteAKeyThatWasRepeatedAtLaunch() throws Exception {
+    Path keystore = directory.resolve("gateway.p12");
+    addKey(keystore, "old", "-1y");
+    Path secret = Files.writeString(directory.resolve("secret"), "secret");
+    String tls =
+        "hotpair.gateway.keystore = %s\nhotpair.gateway.keystore.password.file = %s\n"
+            .formatted(keystore, secret);
+    Path config = Files.writeString(directory.resolve("gateway.properties"), tls + USERS + USERS);
+    String left =
+        "hotpair_gateway_certificate_remaining_seconds{cluster=\"hotpair\",file=\"keystore\"} ";
+    processes = new Processes(directory);
+    try {
+      String url = launch(config);
+      awaitLogged("sets hotpair.gateway.users more than once, and only the last line counts");
+      assertContains(get(url + "/status"), "\"certificateNotice\":\"CERTIFICATE_INVALID: ");
+      assertContains(get(url + "/metrics"), left + "0.0");
+
+      addKey(keystore, "renewed", "-1d");
+      Await.COMMANDS.until("the notice ends", () -> !get(url + "/status").contains("CERTIFICATE_"));
+      assertContains(get(url + "/metrics"), left + "768"); // 89 days are 7,689,600 s
+
+      Files.writeString(config, tls + USERS.replace("alice", "bob") + USERS);
+      awaitLogged(
+          "until you fix this: the settings file sets hotpair.gateway.users more than once");
+      processes.stop("gateway");
+    } finally {
+      processes.close();
+    }
+  }
+
+  private static void addKey(Path keystore, String alias, String start) {
+    Program.of(
+            Program.JAVA.resolveSibling("keytool"),
+            List.of("-J-XX:TieredStopAtLevel=1", "-J-Duser.timezone=UTC"),
+            List.of("-genkeypair", "-alias", alias, "-keyalg", "EC", "-dname", "CN=gateway"),
+            List.of("-startdate", start, "-validity", "90"),
+            List.of("-storepass", "secret", "-keystore", keystore))
+        .expect(0);
+  }
+
+  /** Returns the URL of the gateway's status server. */
+  private String launch(Path config) throws IOException {
+    gateway =
+        processes.start(
+            "gateway",
+            Program.java(
+                    List.of("-Xmx256m"),
+                    Hotpair.class,
+                    "gateway",
+                    "--config=" + config,
+                    "--set=hotpair.port.base=" + Group.freePortBase(),
+                    "--set=hotpair.gateway.listen=127.0.0.1:0",
+                    "--set=hotpair.gateway.status.listen=127.0.0.1:0")
+                .receivingHangups());
+    return awaitLogged("/status").replaceAll("(?s).*status at (\\S+)/status.*", "$1");
   }
 
   private String awaitLogged(String part) {

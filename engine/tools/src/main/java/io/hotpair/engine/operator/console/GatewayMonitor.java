@@ -69,6 +69,7 @@ public final class GatewayMonitor {
             .put("operations", status.operations())
             .put("messages", status.messages())
             .put("settingsNotice", gateway.settingsNotice())
+            .put("certificateNotice", gateway.certificateNotice())
             .put("endings", Json.of(status.endings(), count -> count))
             .put("clients", status.clients().stream().map(GatewayMonitor::json).toList());
     return (json + "\n").getBytes(StandardCharsets.UTF_8);
@@ -94,6 +95,11 @@ public final class GatewayMonitor {
     metrics.add(Metric.GATEWAY_WAITING, labels, (double) waiting);
     metrics.add(
         Metric.GATEWAY_SETTINGS_NOT_APPLIED, labels, gateway.settingsNotice() == null ? 0 : 1);
+    gateway
+        .certificateSecondsLeft()
+        .forEach(
+            (file, left) ->
+                metrics.add(Metric.GATEWAY_CERTIFICATE, labels.add("file", file), (double) left));
     metrics.add(Metric.GATEWAY_LOGINS, labels, (double) status.logins());
     metrics.add(Metric.GATEWAY_UNAUTHENTICATED, labels, (double) status.unauthenticated());
     metrics.add(Metric.GATEWAY_OPERATIONS, labels, (double) status.operations());

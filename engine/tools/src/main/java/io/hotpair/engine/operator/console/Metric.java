@@ -212,6 +212,11 @@ public enum Metric {
       "hotpair_gateway_settings_not_applied",
       "1 if a file of the gateway is faulty, or a changed setting has no effect. `/status` has the reason.",
       List.of("cluster")),
+  GATEWAY_CERTIFICATE(
+      Type.GAUGE,
+      "hotpair_gateway_certificate_remaining_seconds",
+      "Time until the file `keystore` has no valid certificate, or until a certificate in the file `client.ca` expires without a successor. After that, it is 0.",
+      List.of("cluster", "file")),
   GATEWAY_LOGINS(
       Type.COUNTER, "hotpair_gateway_logins", "Authenticated logins.", List.of("cluster")),
   GATEWAY_UNAUTHENTICATED(

@@ -152,6 +152,21 @@ class AlertRulesIT {
   }
 
   @Test
+  void shouldAlertForAGatewaysCertificatesAndRefusedFiles() throws Exception {
+    for (int days : new int[] {0, 29, 31}) {
+      expect(
+          running("days-" + days)
+              .withGatewayMetric(Metric.GATEWAY_CERTIFICATE, days * 86_400.0, "file", "keystore"),
+          days < 30 ? List.of("GatewayCertificateExpires") : List.of());
+    }
+    Metric notApplied = Metric.GATEWAY_SETTINGS_NOT_APPLIED;
+    expect(running("applied").withGatewayMetric(notApplied, 0), List.of());
+    expect(
+        running("refused").withGatewayMetric(notApplied, 1), List.of("GatewaySettingsNotApplied"));
+    assertEquals(expected, firingAfter(4));
+  }
+
+  @Test
   void shouldPageOnlyForALinkThatIsStoppedOrBehind() throws Exception {
     List<String> behind = List.of("LinkBehind");
     expect(running("idle").withLink(0, 0, 0), List.of());

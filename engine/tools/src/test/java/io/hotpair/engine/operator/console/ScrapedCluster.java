@@ -102,14 +102,19 @@ final class ScrapedCluster {
   }
 
   ScrapedCluster withGateway(boolean isUp, boolean isReady) {
-    String instance = "{instance=\"" + name + "-gateway\",";
-    gateway.put("up" + instance + "job=\"hotpair-gateway\"}", isUp ? 1.0 : 0.0);
-    if (isUp) {
-      Metrics metrics = new Metrics();
-      metrics.add(Metric.GATEWAY_READY, Labels.of("cluster", name), isReady ? 1 : 0);
-      addSamples(new String(metrics.text(), StandardCharsets.UTF_8), instance, gateway);
-    }
+    gateway.put("up" + gatewayInstance() + "job=\"hotpair-gateway\"}", isUp ? 1.0 : 0.0);
+    return isUp ? withGatewayMetric(Metric.GATEWAY_READY, isReady ? 1 : 0) : this;
+  }
+
+  ScrapedCluster withGatewayMetric(Metric metric, double value, String... labels) {
+    Metrics metrics = new Metrics();
+    metrics.add(metric, Labels.of(labels).add("cluster", name), value);
+    addSamples(new String(metrics.text(), StandardCharsets.UTF_8), gatewayInstance(), gateway);
     return this;
+  }
+
+  private String gatewayInstance() {
+    return "{instance=\"" + name + "-gateway\",";
   }
 
   String name() {
