@@ -321,7 +321,9 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
     Hangup.handle(() -> {});
     GatewayOptions options = GatewayOptions.ofSystemProperties();
     IdleStrategy idle = new BackoffIdleStrategy(100, 10, 1_000, TimeUnit.MICROSECONDS.toNanos(100));
-    try (FixGateway gateway = launch(Settings.defaults(), options)) {
+    try (FixGateway gateway = launch(Settings.defaults(), options);
+        FixMetrics metrics = new FixMetrics(gateway.settings, gateway.reloader)) {
+      metrics.start();
       Hangup.handle(gateway::reload);
       boolean isAnnounced = false;
       while (!Thread.interrupted()) {
