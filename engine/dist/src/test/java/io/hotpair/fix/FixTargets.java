@@ -20,7 +20,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Fuzz targets for the FIX gateway and its service. In the seeds, | stands for the delimiter. */
 public final class FixTargets {
-  private static final String LOGON = "35=A|49=DESK|56=HOTPAIR|34=1|52=x|98=0|108=30|";
+  private static final String LOGON =
+      "35=A|49=DESK|56=HOTPAIR|34=1|52=19700101-00:00:00|98=0|108=30|";
   private static final String CREDENTIALS = "553=user|554=secret|95=3|96=a|b|";
 
   private FixTargets() {}
@@ -86,21 +87,23 @@ public final class FixTargets {
   private static List<byte[]> session() {
     List<String> messages =
         List.of(
-            "35=D|11=a|1=acct|55=1|54=1|38=10|40=2|44=100.5|59=0|60=x|",
-            "35=D|11=b|55=1|54=2|38=4|40=2|44=100|60=x|",
-            "35=G|11=c|41=a|55=1|54=1|38=8|40=2|44=99|60=x|",
+            "35=D|11=a|1=acct|55=1|54=1|38=10|40=2|44=100.5|59=0|60=19700101-00:00:00|",
+            "35=D|11=b|55=1|54=2|38=4|40=2|44=100|60=19700101-00:00:00|",
+            "35=G|11=c|41=a|55=1|54=1|38=8|40=2|44=99|60=19700101-00:00:00|",
             "35=2|7=1|16=0|",
             "35=1|112=test|",
             "35=4|123=Y|36=8|",
-            "35=F|11=d|41=b|55=1|54=2|60=x|");
+            "35=F|11=d|41=b|55=1|54=2|60=19700101-00:00:00|");
     List<byte[]> operations = new ArrayList<>();
-    operations.add(operation(Kind.LOGON, 0, 80_000, LOGON));
+    operations.add(operation(Kind.LOGON, new SessionPolicy(true, true, 0).encode(), 80_000, LOGON));
     for (String message : messages) {
-      String header = "|49=DESK|56=HOTPAIR|34=" + (operations.size() + 1) + "|52=x|";
+      String header =
+          "|49=DESK|56=HOTPAIR|34=" + (operations.size() + 1) + "|52=19700101-00:00:00|";
       operations.add(
           operation(Kind.MESSAGE, FixSessions.FIRST_OWNER, 1, message.replaceFirst("\\|", header)));
     }
     operations.add(operation(Kind.HEARTBEAT_DUE, FixSessions.FIRST_OWNER, 1, ""));
+    operations.add(operation(Kind.RESET, FixSessions.FIRST_OWNER, 1, LOGON + "141=Y|"));
     return operations;
   }
 

@@ -1,10 +1,9 @@
 package io.hotpair.fix;
 
+import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.Logout;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.SequenceReset;
-import static com.paritytrading.philadelphia.fix44.FIX44Tags.GapFillFlag;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgSeqNum;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.NewSeqNo;
-import static com.paritytrading.philadelphia.fix44.FIX44Tags.PossDupFlag;
 
 import com.paritytrading.philadelphia.FIXMessage;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +22,11 @@ final class Arrivals {
   private static final int MAX_EARLY_BYTES = 1 << 23;
   private static final long RESEND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
+  /**
+   * How long a Logout waits for the gap before it. Engines wait about two seconds for the reply.
+   */
+  private static final long LOGOUT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
+
   /** Offers a message to the cluster. */
   @FunctionalInterface
   interface Offer {
@@ -36,6 +40,11 @@ final class Arrivals {
   private long next;
   private boolean isAsked;
   private long progressNs;
+
+  /** The MsgSeqNum of a Logout that has arrived after a gap, or 0. */
+  private long earlyLogout;
+
+  private boolean hasLoggedOut;
 
   Arrivals(Offer offer) {
     this.offer = offer;
@@ -60,10 +69,8 @@ final class Arrivals {
    */
   boolean take(FIXMessage message, DirectBuffer buffer, int offset, int length, long nowNs) {
     long sequence = Fields.integerOrNone(message, MsgSeqNum);
-    boolean isReset = Fields.type(message) == SequenceReset && !Fields.isYes(message, GapFillFlag);
-    if (sequence < next && !isReset && Fields.isYes(message, PossDupFlag)) {
-      return true;
-    }
+    boolean isReset = Fields.isInResetMode(message);
+
     if (sequence <= next || isReset) {
       if (!offer.offer(buffer, offset, length)) {
         return false;
@@ -81,6 +88,10 @@ final class Arrivals {
       isAsked = true;
       progressNs = nowNs;
     }
+    if (Fields.type(message) == Logout) {
+      earlyLogout = sequence;
+      progressNs = nowNs;
+    }
     if (early.size() < MAX_EARLY_MESSAGES && earlyBytes + length <= MAX_EARLY_BYTES) {
       removeEarly(sequence);
       earlyBytes += length;
@@ -89,6 +100,20 @@ final class Arrivals {
       early.put(sequence, new UnsafeBuffer(copy));
     }
     return true;
+  }
+
+  /** Returns whether a Logout has been offered in sequence. */
+  boolean hasLoggedOut() {
+    return hasLoggedOut;
+  }
+
+  /**
+   * Returns whether a Logout needs a reply, because a gap fill has passed it or its gap stays open.
+   */
+  boolean isLogoutUnanswered(long nowNs) {
+    return earlyLogout > 0
+        && !hasLoggedOut
+        && (next > earlyLogout || nowNs - progressNs > LOGOUT_TIMEOUT_NS);
   }
 
   private void removeEarly(long sequence) {
@@ -107,6 +132,7 @@ final class Arrivals {
    */
   private void advance(FIXMessage message, boolean isReset, long nowNs) {
     long before = next;
+    hasLoggedOut |= Fields.type(message) == Logout;
     if (!isReset) {
       removeEarly(next);
       next++;

@@ -1,15 +1,16 @@
 package io.hotpair.fix;
 
-import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.Heartbeat;
+import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.ExecutionReport;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.Logon;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.Logout;
-import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.ResendRequest;
+import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.OrderCancelReject;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.TestRequest;
 
 import io.hotpair.engine.client.Output;
 import io.hotpair.engine.client.OutputListener;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Sends a session's outputs to its counterparty, and serves ResendRequests one at a time. A resend
@@ -22,28 +23,40 @@ final class Deliveries implements OutputListener {
   private record Range(long from, long to) {}
 
   private final FixSender sender;
-  private final long connection;
+  private final LogonAnswer session;
+  private final Numbering numbering;
+  private final Consumer<String> notices;
   private final ArrayDeque<Range> asked = new ArrayDeque<>();
+
+  /** The last MsgSeqNum that has been sent for the first time. */
   private long sent;
-  private long sentEpoch;
 
-  /** The range that is being resent, or null. */
-  private Range again;
+  /** The newest output that has been read. Its epoch reveals a changed history after a seek. */
+  private long newestOutput;
 
+  private long newestEpoch;
+
+  /** The next and the last MsgSeqNum of the current resend. The last is 0 if there is none. */
+  private long resendNext;
+
+  private long resendLast;
+
+  /** The first MsgSeqNum of a gap fill that is still growing, or 0. */
   private long gapFrom;
-  private boolean isLoggedOut;
+
+  private long logout;
+  private boolean needsReceipt;
   private String gone;
   private String stopped;
 
-  /**
-   * Creates the delivery state for one connection.
-   *
-   * @param connection the MsgSeqNum of the Logon response, which is the first message to send
-   */
-  Deliveries(FixSender sender, long connection) {
+  /** Creates the delivery state for one connection. Its first message is the Logon response. */
+  Deliveries(FixSender sender, LogonAnswer session, Consumer<String> notices) {
     this.sender = sender;
-    this.connection = connection;
-    sent = connection - 1;
+    this.session = session;
+    this.notices = notices;
+    numbering = session.history().numbering();
+    sent = numbering.messageOf(session.connection()) - 1;
+    needsReceipt = session.history().firstUnconfirmed() > 0;
   }
 
   /** Returns whether the queue of ResendRequests is full. */
@@ -63,60 +76,90 @@ final class Deliveries implements OutputListener {
     }
   }
 
-  /**
-   * Returns the output number after which the subscriber should continue reading.
-   *
-   * @param number the number of the last output received
-   */
-  long next(long number) {
-    if (again == null && !asked.isEmpty()) {
-      again = asked.poll();
-      gapFrom = 0;
-      return again.from - 1;
+  /** Returns the output number after which the subscriber should continue reading. */
+  long next() {
+    while (resendLast == 0 && !asked.isEmpty() && hasAnsweredLogon() && !isLoggedOut()) {
+      fillGap(sent + 1);
+      Range range = asked.poll();
+      resendNext = range.from;
+      resendLast = range.to;
+      if (resendNext == 1 && numbering.isReset()) {
+        skipTo(1); // the Logon response is not worth a seek
+      }
     }
-    return again == null ? Math.max(number, sent) : number;
+    return numbering.outputOf(wanted()) - 1;
+  }
+
+  private long wanted() {
+    return resendLast == 0 ? sent + 1 : resendNext;
   }
 
   /** Returns the epoch of the output with the given number, or 0 if the epoch is unknown. */
   long epochOf(long number) {
-    return number == sent ? sentEpoch : 0;
+    return number == newestOutput ? newestEpoch : 0;
   }
 
   @Override
   public void onOutput(Output output) {
-    long number = output.number();
+    long message = wanted();
+    if (output.number() != numbering.outputOf(message) || stopped != null || isLoggedOut()) {
+      return;
+    }
     char type = (char) output.buffer().getByte(output.offset() + 3);
-    if (number > sent) {
-      if (type == Logon && number > connection) {
-        stopped = "it has logged on again";
-      }
-      if (stopped != null) {
-        return;
-      }
-      sender.send(number, output.buffer(), output.offset(), output.length());
-      sent = number;
-      sentEpoch = output.epoch();
-      isLoggedOut |= type == Logout;
-    } else if (again != null && number >= again.from) {
-      resend(output, number, type);
+    if (type == Logon && output.number() > session.connection()) {
+      stopped = "it has logged on again";
+      return;
+    }
+    if (output.number() > newestOutput) {
+      newestOutput = output.number();
+      newestEpoch = output.epoch();
+    }
+    if (isSkipped(message, type)) {
+      needsReceipt |= type == TestRequest; // the counterparty will never answer it
+      skipTo(message);
+    } else {
+      send(message, output);
+      needsReceipt |= !Fields.isSessionLayer(type);
+      logout = type == Logout ? output.number() : 0;
     }
   }
 
-  private void resend(Output output, long number, char type) {
-    if (isSessionLayer(type)) {
-      gapFrom = gapFrom == 0 ? number : gapFrom;
-    } else {
-      fillGap(number);
-      sender.resend(
-          number,
-          TimeUnit.NANOSECONDS.toMillis(output.timestampNs()),
-          output.buffer(),
-          output.offset(),
-          output.length());
+  private boolean isSkipped(long message, char type) {
+    if (numbering.isCarried(message)) {
+      // The RefSeqNum of an old rejection would refer to one of the new messages.
+      return type != ExecutionReport && type != OrderCancelReject;
     }
-    if (number == again.to) {
-      fillGap(number + 1);
-      again = null;
+    return resendLast != 0 && Fields.isSessionLayer(type);
+  }
+
+  private void send(long message, Output output) {
+    fillGap(message);
+    boolean isPossResend = output.number() <= numbering.lastSent();
+    if (resendLast == 0) {
+      sender.send(message, isPossResend, output.buffer(), output.offset(), output.length());
+    } else {
+      long originalMs = TimeUnit.NANOSECONDS.toMillis(output.timestampNs());
+      sender.resend(
+          message, isPossResend, originalMs, output.buffer(), output.offset(), output.length());
+    }
+    advanceTo(message);
+  }
+
+  /** Replaces the wanted messages up to this one with a gap fill. */
+  private void skipTo(long message) {
+    gapFrom = gapFrom == 0 ? wanted() : gapFrom;
+    advanceTo(message);
+  }
+
+  private void advanceTo(long message) {
+    if (message == (resendLast == 0 ? numbering.lastCarriedMessage() : resendLast)) {
+      fillGap(message + 1);
+    }
+    if (resendLast == 0) {
+      sent = message;
+    } else {
+      resendNext = message + 1;
+      resendLast = message == resendLast ? 0 : resendLast;
     }
   }
 
@@ -127,17 +170,31 @@ final class Deliveries implements OutputListener {
     }
   }
 
-  private static boolean isSessionLayer(char type) {
-    return switch (type) {
-      case Logon, Logout, Heartbeat, TestRequest, ResendRequest -> true;
-      default -> false;
-    };
-  }
-
   @Override
   public boolean onGone(long from, long to) {
-    gone = "messages " + from + " to " + to + " are no longer kept; continue at " + (to + 1);
-    again = null;
+    long first = wanted();
+    if (from != numbering.outputOf(first) || stopped != null || isLoggedOut()) {
+      return true;
+    }
+    long last = Math.min(first + to - from, resendLast == 0 ? Long.MAX_VALUE : resendLast);
+    if (numbering.isCarried(first)) {
+      last = Math.min(last, numbering.lastCarriedMessage());
+      notices.accept(
+          FixNotices.reportsExpired(
+              sender.counterparty(), session.owner(), from, numbering.outputOf(last)));
+      skipTo(last);
+    } else if (resendLast == 0) {
+      stopped = "its next messages are no longer kept"; // its next Logon finds the gap
+    } else if (numbering.outputOf(last) < session.connection()
+        && session.history().hasNoReportIn(from, numbering.outputOf(last))) {
+      skipTo(last);
+    } else {
+      fillGap(first);
+      last = numbering.messageOf(to);
+      gone = "messages " + first + " to " + last + " are no longer kept; continue at " + (last + 1);
+      notices.accept(FixNotices.reportsExpired(sender.counterparty(), session.owner(), from, to));
+      resendLast = 0;
+    }
     return true;
   }
 
@@ -148,12 +205,26 @@ final class Deliveries implements OutputListener {
 
   /** Returns whether the Logon response has been passed to the sender. */
   boolean hasAnsweredLogon() {
-    return sent >= connection;
+    return sent >= numbering.messageOf(session.connection());
   }
 
   /** Returns whether a Logout has been passed to the sender. */
   boolean isLoggedOut() {
-    return isLoggedOut;
+    return logout != 0;
+  }
+
+  /** Returns the output number of the Logout that has been passed to the sender, or 0. */
+  long logout() {
+    return logout;
+  }
+
+  /** Returns whether the counterparty has reports that no TestRequest has followed yet. */
+  boolean needsReceipt() {
+    return needsReceipt;
+  }
+
+  void onReceiptRequested() {
+    needsReceipt = false;
   }
 
   /** Returns a description of requested messages that are no longer retained, or null. */

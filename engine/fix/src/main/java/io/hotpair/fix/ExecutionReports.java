@@ -6,6 +6,7 @@ import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.ExecTypeVal
 import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.ExecTypeValues.Trade;
 import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.OrdRejReasonValues.DuplicateOrder;
 import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.OrdStatusValues.Canceled;
+import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.OrdStatusValues.Expired;
 import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.OrdStatusValues.Rejected;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.ExecutionReport;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.OrderCancelReject;
@@ -89,9 +90,9 @@ final class ExecutionReports {
     count = value;
   }
 
-  /** Reports that an order was accepted, replaced, cancelled or rejected. */
+  /** Reports that an order was accepted, replaced, cancelled or rejected, or has expired. */
   void status(FixOrder order, char status, String originalId, String text) {
-    if (status == Canceled || status == Rejected) {
+    if (status == Canceled || status == Expired || status == Rejected) {
       order.end = status;
     }
     publish(order, new Event(status, null, originalId, 0, 0, 0, 0, text));

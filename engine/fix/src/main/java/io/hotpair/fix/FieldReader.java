@@ -1,5 +1,8 @@
 package io.hotpair.fix;
 
+import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.SessionRejectReasonValues.IncorrectDataFormatForValue;
+import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.SessionRejectReasonValues.InvalidTagNumber;
+import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.SessionRejectReasonValues.TagAppearsMoreThanOnce;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.EncryptMethod;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.HeartBtInt;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgSeqNum;
@@ -35,6 +38,7 @@ final class FieldReader {
   private int dataTag;
   private int dataLength;
   private String defect;
+  private int rejectReason;
 
   /** Starts before the first field of a body. */
   void wrap(DirectBuffer body, int offset, int length) {
@@ -55,17 +59,19 @@ final class FieldReader {
     int equals = find((byte) '=', fieldOffset);
     tag = number(fieldOffset, equals);
     if (equals == end || tag < 1 || buffer.getByte(fieldOffset) == '0') {
-      return fail("a field does not start with a tag number and =");
+      return fail(InvalidTagNumber, "a field does not start with a tag number and =");
     }
     valueOffset = equals + 1;
     int valueEnd = tag == dataTag ? valueOffset + dataLength : find(SOH, valueOffset);
     if (valueEnd >= end || buffer.getByte(valueEnd) != SOH) {
-      return fail("tag " + tag + " has no delimiter where its value should end");
+      return fail(
+          IncorrectDataFormatForValue,
+          "tag " + tag + " has no delimiter where its value should end");
     }
     nextOffset = valueEnd + 1;
     int bit = bitOfUniqueTag(tag);
     if ((seenTags & bit) != 0) {
-      return fail("tag " + tag + " appears more than once");
+      return fail(TagAppearsMoreThanOnce, "tag " + tag + " appears more than once");
     }
     seenTags |= bit;
     if (tag == dataTag) {
@@ -73,12 +79,14 @@ final class FieldReader {
     } else if (dataTagOf(tag) != 0) {
       dataTag = dataTagOf(tag);
       dataLength = number(valueOffset, valueEnd);
-      return dataLength >= 0 || fail("tag " + tag + " is not a length");
+      return dataLength >= 0
+          || fail(IncorrectDataFormatForValue, "tag " + tag + " is not a length");
     }
     return true;
   }
 
-  private boolean fail(String what) {
+  private boolean fail(int reason, String what) {
+    rejectReason = reason;
     defect = what;
     return false;
   }
@@ -171,5 +179,10 @@ final class FieldReader {
    */
   String defect() {
     return defect;
+  }
+
+  /** Returns the SessionRejectReason for the {@link #defect}. */
+  int rejectReason() {
+    return rejectReason;
   }
 }

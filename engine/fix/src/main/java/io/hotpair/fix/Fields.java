@@ -3,6 +3,16 @@ package io.hotpair.fix;
 import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.SessionRejectReasonValues.IncorrectDataFormatForValue;
 import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.SessionRejectReasonValues.RequiredTagMissing;
 import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.SessionRejectReasonValues.TagSpecifiedWithoutAValue;
+import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.Heartbeat;
+import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.Logon;
+import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.Logout;
+import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.NewOrderSingle;
+import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.OrderCancelReplaceRequest;
+import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.OrderCancelRequest;
+import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.ResendRequest;
+import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.SequenceReset;
+import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.TestRequest;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.GapFillFlag;
 
 import com.paritytrading.philadelphia.FIXMessage;
 import com.paritytrading.philadelphia.FIXValue;
@@ -98,7 +108,27 @@ final class Fields {
     return type != null && type.length() == 1 ? type.charAt(0) : 0;
   }
 
-  private static Refusal malformed(int tag, FIXValue value, String what) {
+  /** Returns whether a resend replaces messages of this type with a gap fill. */
+  static boolean isSessionLayer(char type) {
+    return switch (type) {
+      case Logon, Logout, Heartbeat, TestRequest, ResendRequest -> true;
+      default -> false;
+    };
+  }
+
+  /** Returns whether a message of this type enters, cancels or replaces an order. */
+  static boolean isOrderRequest(char type) {
+    return type == NewOrderSingle
+        || type == OrderCancelRequest
+        || type == OrderCancelReplaceRequest;
+  }
+
+  /** Returns whether a message is a SequenceReset that applies regardless of its MsgSeqNum. */
+  static boolean isInResetMode(FIXMessage message) {
+    return type(message) == SequenceReset && !isYes(message, GapFillFlag);
+  }
+
+  static Refusal malformed(int tag, FIXValue value, String what) {
     return new Refusal(
         tag, IncorrectDataFormatForValue, "tag " + tag + " is " + value + ": it must be " + what);
   }

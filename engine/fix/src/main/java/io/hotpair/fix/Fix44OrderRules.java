@@ -33,6 +33,7 @@ import io.hotpair.engine.orderbook.sbe.OrderType;
 import io.hotpair.engine.orderbook.sbe.RejectReason;
 import io.hotpair.engine.orderbook.sbe.Side;
 import io.hotpair.engine.service.Operation;
+import java.util.concurrent.TimeUnit;
 
 /** Handles orders as specified in FIX 4.4, volumes 4 and 6, including the order state changes. */
 final class Fix44OrderRules implements OrderRules {
@@ -41,7 +42,11 @@ final class Fix44OrderRules implements OrderRules {
   private final FixOrders orders;
   private final ExecutionReports reports;
 
-  Fix44OrderRules(FixOrders orders, ExecutionReports reports) {
+  /** Whether an ambiguous or incomplete request is refused, as it is from service version 5. */
+  private final boolean isExact;
+
+  Fix44OrderRules(FixOrders orders, ExecutionReports reports, boolean isExact) {
+    this.isExact = isExact;
     this.orders = orders;
     this.reports = reports;
   }
@@ -71,16 +76,35 @@ final class Fix44OrderRules implements OrderRules {
     FIXValue account = message.valueOf(Account);
     order.account = account == null ? null : account.toString();
     String problem = OrderTerms.whyUnsupported(message);
+    if (problem == null && isExact) {
+      problem = OrderTerms.whyAmbiguous(message);
+    }
     if (problem != null) {
       reports.refused(order, UnsupportedOrderCharacteristic, problem);
     } else if (!OrderTerms.isSymbol(symbol)) {
       reports.refused(order, UnknownSymbol, "no symbol " + symbol + ": they are numbers here");
-    } else if (isResend && !session.ids.isComplete()) {
+    } else if (isResend && mayBeForgotten(session, message)) {
       reports.refused(order, StaleOrder, "too old to tell whether it was taken: see its reports");
     } else {
       long worst = side == Buy ? Long.MAX_VALUE : 1;
       enter(source, order, OrderTerms.type(message), isLimit ? price : worst);
+      if (!order.isDone()) {
+        orders.expireAt(order, expiryNs(session, message));
+      }
     }
+  }
+
+  /** Returns whether an order may have been accepted although its ClOrdID is unknown. */
+  private boolean mayBeForgotten(FixSession session, FIXMessage message) throws Refusal {
+    long dayStartMs = TimeUnit.NANOSECONDS.toMillis(session.ids.dayStartNs());
+    return !session.ids.isComplete()
+        || (isExact && Timestamps.epochMs(message, TransactTime) < dayStartMs);
+  }
+
+  private static long expiryNs(FixSession session, FIXMessage message) throws Refusal {
+    return session.policy.dayOrdersExpire() && OrderTerms.isDay(message)
+        ? session.ids.dayEndNs()
+        : 0;
   }
 
   private void enter(Operation source, FixOrder order, OrderType type, long limit) {
@@ -126,6 +150,11 @@ final class Fix44OrderRules implements OrderRules {
   public void onReplace(FixSession session, FIXMessage message, Operation source) throws Refusal {
     long quantity = Fields.integer(message, OrderQty);
     long price = Fields.decimal(message, Price);
+    if (isExact) {
+      Fields.required(message, Symbol);
+      Fields.required(message, FIX44Tags.Side);
+      Fields.required(message, OrdType);
+    }
     FixOrder order = orderToChange(session, message, OrderCancelReplaceRequest);
     if (order == null) {
       return;
@@ -134,7 +163,9 @@ final class Fix44OrderRules implements OrderRules {
     String originalId = order.clOrdId;
     boolean keepsPriority = price == order.price && quantity <= order.quantity;
     String problem = null;
-    if (quantity <= order.filled) {
+    if (order.expiryNs != 0 && order.expiryNs <= source.timestampNs()) {
+      problem = "the order has expired";
+    } else if (quantity <= order.filled) {
       problem = "OrderQty must be above CumQty, which is " + order.filled;
     } else if (!keepsPriority) {
       RejectReason reason = orders.replace(source, order, price, quantity - order.filled);
@@ -148,6 +179,7 @@ final class Fix44OrderRules implements OrderRules {
       return;
     }
     orders.change(order, id, price, quantity);
+    orders.expireAt(order, expiryNs(session, message));
     session.ids.put(id, order);
     reports.status(order, Replaced, originalId, null);
     if (!keepsPriority) {
@@ -184,8 +216,13 @@ final class Fix44OrderRules implements OrderRules {
     } else if (order.isDone()) {
       reason = TooLateToCancel;
       problem = "the order is done";
+    } else if (isExact && OrderTerms.namesAnotherOrder(message, order)) {
+      problem = "OrderID and OrigClOrdID name different orders";
     } else {
       problem = OrderTerms.whyInvalidChange(message, order, to == OrderCancelReplaceRequest);
+      if (problem == null && isExact && to == OrderCancelReplaceRequest) {
+        problem = OrderTerms.whyAmbiguous(message);
+      }
     }
     if (problem == null) {
       return order;

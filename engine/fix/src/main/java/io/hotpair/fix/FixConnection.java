@@ -1,8 +1,12 @@
 package io.hotpair.fix;
 
+import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.Logon;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.ResendRequest;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.BeginSeqNo;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.EndSeqNo;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgSeqNum;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.PossDupFlag;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.SenderCompID;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.TargetCompID;
 
 import com.paritytrading.philadelphia.FIXMessage;
@@ -16,9 +20,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -30,61 +33,72 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class FixConnection implements AutoCloseable {
   private static final long ANSWER_TIMEOUT_S = 60;
-  private static final long MAX_HEARTBEAT_S = TimeUnit.DAYS.toSeconds(1);
+
   private static final UnsafeBuffer NOTHING = new UnsafeBuffer(0, 0);
 
   /** Bounds how long a flood delays the other connections in one duty cycle. */
   private static final int MAX_MESSAGES_PER_POLL = 64;
 
+  private enum State {
+    /** A Logon has opened the connection, or asks for a reset on it. */
+    OFFERING_LOGON,
+    AWAITING_ANSWER,
+    TRADING,
+    /** The gateway takes no more messages. */
+    ENDING
+  }
+
   /** Made before the Logon, so that a stalled gateway cannot displace a later connection. */
   private final OwnerClaim claim = OwnerClaim.now();
 
-  private final FixGateway gateway;
+  private final ClusterLink cluster;
+  private final GatewayOptions options;
+  private final Consumer<String> notices;
   private final ByteChannel channel;
   private final Login login;
   private final FixFrames frames;
+  private final FixSender sender;
   private final MessageFilter filter = new MessageFilter();
   private final FIXMessage message = new FIXMessage(64, FixOutput.VALUE_CAPACITY);
-  private final Arrivals arrivals = new Arrivals(this::offer);
   private final String name;
-  private final DirectBuffer logonText;
-  private final long logonSequence;
-  private final long answerDeadlineNs;
-  private boolean isLogonOffered;
+
+  private State state;
+  private LogonRequest logon;
+  private long logonOperation;
+  private long answerDeadlineNs;
+
+  /** Why nothing more can be read, or null. */
+  private IOException endOfInput;
+
+  // These are null until the cluster has answered the first Logon.
   private LogonAnswer session;
-  private FixSender sender;
+  private Arrivals arrivals;
   private Deliveries deliveries;
+  private KeepAlive keepAlive;
+  private StreamFollower follower;
 
-  /**
-   * The subscriber to the session's outputs. A background thread opens it, because opening is slow
-   * and must not delay other counterparties.
-   */
-  private CompletableFuture<StreamFollower> follower = CompletableFuture.completedFuture(null);
-
-  /** The heartbeat interval, or 0 if the counterparty wants no heartbeats. */
-  private final long heartbeatNs;
-
-  private long receivedNs;
-  private long sentNs;
-  private boolean isHeartbeatDue;
-  private boolean isTestDue;
-  private boolean hasReachedBound;
-  private boolean isEnding;
-  private volatile boolean isClosed;
-
-  FixConnection(FixGateway gateway, Accepted<LogonReader.Logon> authenticated, long nowNs) {
-    this.gateway = gateway;
+  FixConnection(
+      ClusterLink cluster,
+      GatewayOptions options,
+      Consumer<String> notices,
+      Accepted<LogonReader.Logon> authenticated,
+      long nowNs) {
+    this.cluster = cluster;
+    this.options = options;
+    this.notices = notices;
     channel = authenticated.channel();
     login = authenticated.login();
     frames = authenticated.login().frames();
-    LogonRequest logon = authenticated.login().request();
-    name = logon.compId();
-    logonText = logon.text();
-    logonSequence = logon.sequence();
-    long heartbeatSeconds = Math.min(logon.heartbeatSeconds(), MAX_HEARTBEAT_S);
-    heartbeatNs = TimeUnit.SECONDS.toNanos(Math.max(0, heartbeatSeconds));
+    name = login.name();
+    sender = new FixSender(options.compId(), name);
+    beginLogon(authenticated.login().request(), nowNs);
+  }
+
+  private void beginLogon(LogonRequest request, long nowNs) {
+    state = State.OFFERING_LOGON;
+    logon = request;
+    CloseHelper.quietClose(follower);
     answerDeadlineNs = nowNs + TimeUnit.SECONDS.toNanos(ANSWER_TIMEOUT_S);
-    receivedNs = nowNs;
   }
 
   /**
@@ -94,35 +108,68 @@ final class FixConnection implements AutoCloseable {
    * @throws IOException if the connection has ended; the message gives the reason
    */
   int poll(long nowNs) throws IOException {
-    // The end of the stream must not discard messages that only the bound has left in the buffer.
-    int work = hasReachedBound ? 0 : frames.read(channel);
-    if (work < 0) {
-      throw new IOException("it has closed the connection");
-    }
-    if (work > 0) {
-      receivedNs = nowNs;
-      isTestDue = false;
+    int work = endOfInput == null ? read() : 0;
+    // The last messages of a closed connection still count. After a reset, nobody would resend
+    // them.
+    if (endOfInput != null && !hasMessagesToTake()) {
+      throw endOfInput;
     }
     if (isLoggingOn() && nowNs - answerDeadlineNs > 0) {
       throw new IOException(
           "the cluster did not answer its Logon within " + ANSWER_TIMEOUT_S + " s");
     }
-    if (session == null) {
+    if (state == State.OFFERING_LOGON) {
       offerLogon();
+    }
+    if (isWaitingForCluster()) {
       return work;
     }
+    if (work > 0) {
+      keepAlive.onReceived(nowNs);
+    }
     int taken = takeMessages(nowNs);
-    hasReachedBound = taken == MAX_MESSAGES_PER_POLL;
+    if (endOfInput != null || isWaitingForCluster()) {
+      return taken;
+    }
     work += taken + deliver(nowNs);
-    keepAlive(nowNs);
+    keepAlive.poll(nowNs);
+    if (keepAlive.requestReceipt(deliveries.needsReceipt() && session.hasHistory(), nowNs)) {
+      deliveries.onReceiptRequested();
+    }
     return work;
   }
 
+  private int read() {
+    try {
+      int count = frames.read(channel);
+      if (count >= 0) {
+        return count;
+      }
+      endOfInput = new IOException("it has closed the connection");
+    } catch (IOException e) {
+      endOfInput = e;
+    }
+    return 0;
+  }
+
+  private boolean hasMessagesToTake() {
+    return isTakingMessages() && !isLoggingOn() && (arrivals.early() != null || frames.hasNext());
+  }
+
   private void offerLogon() {
-    if (!isLogonOffered) {
-      boolean isDropCopy = gateway.options().dropCopies().contains(name);
-      Kind kind = isDropCopy ? Kind.DROP_COPY_LOGON : Kind.LOGON;
-      isLogonOffered = gateway.logOn(this, kind, logonText);
+    DirectBuffer text = logon.text();
+    if (session == null) {
+      Kind kind = options.dropCopies().contains(name) ? Kind.DROP_COPY_LOGON : Kind.LOGON;
+      long policy = options.sessionOptions().policyOf(name).encode();
+      logonOperation =
+          cluster.offer(kind, policy, options.dayEnd().toSecondOfDay(), text, 0, text.capacity());
+    } else {
+      logonOperation =
+          cluster.offer(
+              Kind.RESET, session.owner(), session.connection(), text, 0, text.capacity());
+    }
+    if (logonOperation > 0) {
+      state = State.AWAITING_ANSWER;
     }
   }
 
@@ -134,9 +181,18 @@ final class FixConnection implements AutoCloseable {
     return name;
   }
 
+  private boolean isWaitingForCluster() {
+    return state == State.OFFERING_LOGON || state == State.AWAITING_ANSWER;
+  }
+
   /** Returns whether the Logon response is still to be sent. */
   boolean isLoggingOn() {
-    return deliveries == null || !deliveries.hasAnsweredLogon();
+    return isWaitingForCluster() || deliveries == null || !deliveries.hasAnsweredLogon();
+  }
+
+  /** Returns whether this connection waits for the answer to the given operation. */
+  boolean awaits(long clientSequence) {
+    return state == State.AWAITING_ANSWER && clientSequence == logonOperation;
   }
 
   /**
@@ -145,105 +201,125 @@ final class FixConnection implements AutoCloseable {
    * @throws IOException if the cluster refused the Logon
    */
   void onLogon(LogonAnswer answer, long nowNs) throws IOException {
-    sender = new FixSender(gateway.options().compId(), name);
     if (!answer.refusal().isEmpty()) {
       // This Logout is not part of the session. It reuses a MsgSeqNum, so that the counterparty
       // sees no gap later.
       UnsafeBuffer logout = ascii("35=5\00158=" + answer.refusal() + '\001');
-      sender.send(answer.connection(), logout, 0, logout.capacity());
+      sender.send(answer.connection(), false, logout, 0, logout.capacity());
       sender.flush(channel);
       throw new IOException("its Logon is refused: " + answer.refusal());
     }
+    FixNotices.ofLogon(logon, options.sessionOptions().policyOf(name), answer).ifPresent(notices);
+    state = State.TRADING;
     session = answer;
-    deliveries = new Deliveries(sender, answer.connection());
-    arrivals.begin(answer.next(), answer.next() <= logonSequence, nowNs);
-    sentNs = nowNs;
-    follower =
-        CompletableFuture.supplyAsync(
-            () ->
-                isClosed
-                    ? null
-                    : gateway.follow(answer.owner(), claim, answer.connection() - 1, deliveries),
-            gateway.followerThread());
+    deliveries = new Deliveries(sender, answer, notices);
+    arrivals =
+        new Arrivals((buffer, offset, length) -> offer(Kind.MESSAGE, buffer, offset, length));
+    arrivals.begin(answer.next(), answer.next() <= logon.sequence(), nowNs);
+    keepAlive = new KeepAlive(logon.heartbeatSeconds(), kind -> offer(kind, NOTHING, 0, 0), nowNs);
+    follower = cluster.follow(answer.owner(), claim, deliveries.next(), deliveries);
   }
 
   private static UnsafeBuffer ascii(String text) {
     return new UnsafeBuffer(text.getBytes(StandardCharsets.US_ASCII));
   }
 
-  private boolean offer(DirectBuffer buffer, int offset, int length) {
-    return offer(Kind.MESSAGE, buffer, offset, length);
-  }
-
   private boolean offer(Kind kind, DirectBuffer buffer, int offset, int length) {
-    return gateway.offer(kind, session.owner(), session.connection(), buffer, offset, length) > 0;
+    return cluster.offer(kind, session.owner(), session.connection(), buffer, offset, length) > 0;
   }
 
-  private int takeMessages(long nowNs) {
+  private boolean isTakingMessages() {
+    return state == State.TRADING && !deliveries.isLoggedOut() && !deliveries.isFull();
+  }
+
+  private int takeMessages(long nowNs) throws IOException {
     int count = 0;
-    while (count < MAX_MESSAGES_PER_POLL
-        && !isEnding
-        && !deliveries.isLoggedOut()
-        && !deliveries.isFull()) {
+    for (; count < MAX_MESSAGES_PER_POLL && isTakingMessages(); count++) {
       UnsafeBuffer early = arrivals.early();
       if (early != null) {
-        parse(early, 0, early.capacity());
+        parse(early, early.capacity());
         if (!arrivals.take(message, early, 0, early.capacity(), nowNs)) {
           break;
         }
-      } else {
-        if (!frames.hasNext()) {
-          break;
+      } else if (!frames.hasNext()) {
+        if (arrivals.isLogoutUnanswered(nowNs)) {
+          endSession("until next time");
         }
-        int length = filter.filter(frames.buffer(), frames.offset(), frames.length());
-        parse(filter.result(), 0, length);
-        FIXValue target = message.valueOf(TargetCompID);
-        if (target != null && !target.contentEquals(gateway.options().compId())) {
-          endSession("TargetCompID is " + target + ", but this is " + gateway.options().compId());
-          break;
-        }
-        if (!arrivals.take(message, filter.result(), 0, length, nowNs)) {
-          break;
-        }
+        break;
+      } else if (takeFrame(nowNs)) {
         frames.take();
-        if (Fields.type(message) == ResendRequest) {
-          // Serve the request at once, even if a gap precedes it. Otherwise two sides that both
-          // have a gap would wait for each other.
-          long from = Fields.integerOrNone(message, BeginSeqNo);
-          deliveries.again(from, Fields.integerOrNone(message, EndSeqNo));
-        }
+      } else {
+        break;
       }
-      count++;
     }
     return count;
   }
 
-  /** Asks the cluster to log the counterparty out, which ends the connection. */
-  private void endSession(String reason) {
+  /** Returns false if the current frame cannot be handled now. */
+  private boolean takeFrame(long nowNs) throws IOException {
+    if (!frames.isFix44()) {
+      return endSession("BeginString must be FIX.4.4");
+    }
+    int length = filter.filter(frames.buffer(), frames.offset(), frames.length());
+    parse(filter.result(), length);
+    FIXValue source = message.valueOf(SenderCompID);
+    if (filter.hasInvalidTag() && (source == null || message.valueOf(MsgSeqNum) == null)) {
+      return true; // it is garbled, and will show as a gap
+    }
+    FIXValue target = message.valueOf(TargetCompID);
+    if (target != null && target.length() > 0 && !target.contentEquals(options.compId())) {
+      return session.hasHistory()
+          ? endSession(Kind.MISADDRESSED, filter.result(), length)
+          : endSession("TargetCompID is " + target + ", but this is " + options.compId());
+    }
+    if (Fields.type(message) == Logon && !Fields.isYes(message, PossDupFlag)) {
+      LogonRequest request = LogonRequest.parse(frames.buffer(), frames.offset(), frames.length());
+      // Only this CompID has been authenticated. The cluster ends the session for any other.
+      if (request.isReset() && request.compId().equals(name) && session.hasHistory()) {
+        beginLogon(request, nowNs);
+        return true;
+      }
+    }
+    if (!arrivals.take(message, filter.result(), 0, length, nowNs)) {
+      return false;
+    }
+    if (Fields.type(message) == ResendRequest) {
+      // Serve the request at once, even if a gap precedes it. Otherwise two sides that both
+      // have a gap would wait for each other.
+      deliveries.again(
+          Fields.integerOrNone(message, BeginSeqNo), Fields.integerOrNone(message, EndSeqNo));
+    }
+    return true;
+  }
+
+  /** Asks the cluster to log the counterparty out. Returns false if that cannot be offered now. */
+  private boolean endSession(String reason) {
     UnsafeBuffer text = ascii(reason);
-    isEnding |= offer(Kind.GONE, text, 0, text.capacity());
+    return endSession(Kind.GONE, text, text.capacity());
+  }
+
+  private boolean endSession(Kind kind, DirectBuffer text, int length) {
+    if (offer(kind, text, 0, length)) {
+      state = State.ENDING;
+    }
+    return state == State.ENDING;
   }
 
   private int deliver(long nowNs) throws IOException {
     int work = 0;
-    if (follower.isDone() && !sender.isFull()) {
-      try {
-        work = deliver(follower.join());
-      } catch (CompletionException e) {
-        throw new IOException(
-            "its outgoing messages cannot be read: " + e.getCause().getMessage(), e);
-      }
+    if (!sender.isFull() && !deliveries.isLoggedOut()) {
+      seek();
+      work = follower.poll();
     }
     if (deliveries.stopped() != null) {
       throw new IOException(deliveries.stopped());
     }
-    if (deliveries.gone() != null && !isEnding) {
+    if (deliveries.gone() != null && state == State.TRADING) {
       endSession(deliveries.gone());
     }
     int written = sender.flush(channel);
     if (written > 0) {
-      sentNs = nowNs;
-      isHeartbeatDue = false;
+      keepAlive.onSent(nowNs);
     }
     if (deliveries.isLoggedOut() && sender.isEmpty()) {
       throw new IOException("it is logged out");
@@ -251,28 +327,10 @@ final class FixConnection implements AutoCloseable {
     return work + written;
   }
 
-  private int deliver(StreamFollower outputs) {
-    int work = outputs.poll();
-    long next = deliveries.next(outputs.number());
-    if (next != outputs.number()) {
-      outputs.goOnBehind(next, deliveries.epochOf(next));
-    }
-    return work;
-  }
-
-  private void keepAlive(long nowNs) throws IOException {
-    if (heartbeatNs == 0) {
-      return;
-    }
-    if (!isHeartbeatDue && nowNs - sentNs >= heartbeatNs) {
-      isHeartbeatDue = offer(Kind.HEARTBEAT_DUE, NOTHING, 0, 0);
-    }
-    long silentNs = nowNs - receivedNs;
-    if (!isTestDue && silentNs > heartbeatNs + heartbeatNs / 2) {
-      isTestDue = offer(Kind.TEST_DUE, NOTHING, 0, 0);
-    }
-    if (silentNs > 3 * heartbeatNs) {
-      throw new IOException("it was silent for three times its HeartBtInt");
+  private void seek() {
+    long next = deliveries.next();
+    if (next != follower.number()) {
+      follower.goOnBehind(next, deliveries.epochOf(next));
     }
   }
 
@@ -280,9 +338,9 @@ final class FixConnection implements AutoCloseable {
    * Parses as much of a message as possible. The cluster rejects an unreadable message when that
    * message is next in sequence.
    */
-  private void parse(UnsafeBuffer buffer, int offset, int length) {
+  private void parse(UnsafeBuffer buffer, int length) {
     try {
-      message.get(ByteBuffer.wrap(buffer.byteArray(), offset, length));
+      message.get(ByteBuffer.wrap(buffer.byteArray(), 0, length));
     } catch (IOException e) {
       // The fields before the error have been parsed, including MsgSeqNum.
     }
@@ -293,21 +351,31 @@ final class FixConnection implements AutoCloseable {
     return name;
   }
 
+  /**
+   * Makes the next poll end this connection. One whose peer has stopped reading would never notice
+   * by itself.
+   */
+  void onReplaced() {
+    state = State.ENDING;
+    endOfInput = new IOException("it has logged on again on another connection");
+  }
+
   /** Notifies the cluster that the counterparty has disconnected, and closes the connection. */
   void end() {
     if (session != null) {
-      offer(Kind.CLOSED, NOTHING, 0, 0);
+      boolean isExchange =
+          state == State.TRADING
+              && arrivals.hasLoggedOut()
+              && deliveries.isLoggedOut()
+              && sender.isEmpty();
+      UnsafeBuffer text = ascii(isExchange ? Long.toString(deliveries.logout()) : "");
+      offer(Kind.CLOSED, text, 0, text.capacity());
     }
     close();
   }
 
   @Override
   public void close() {
-    isClosed = true;
-    CloseHelper.quietClose(channel);
-    // The executor runs tasks in order, so the subscriber is open when this task runs.
-    gateway
-        .followerThread()
-        .execute(() -> CloseHelper.quietClose(follower.exceptionally(failure -> null).join()));
+    CloseHelper.quietCloseAll(channel, follower);
   }
 }

@@ -15,7 +15,10 @@ final class FixFrames {
   /** The maximum BodyLength. A message that declares a longer body is treated as garbled. */
   static final int MAX_BODY_LENGTH = 1 << 14;
 
-  private static final byte[] BEGIN = "8=FIX.4.4\0019=".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] BEGIN = "8=FIX".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] FIX_44 = "8=FIX.4.4\001".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] LENGTH = "\0019=".getBytes(StandardCharsets.US_ASCII);
+  private static final int MAX_PREFIX_LENGTH = "8=FIXT.1.1\0019=".length();
   private static final byte[] TYPE = "35=".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] CHECKSUM = "10=".getBytes(StandardCharsets.US_ASCII);
   private static final int MAX_DIGITS = 8;
@@ -46,7 +49,7 @@ final class FixFrames {
   /** Returns whether a complete message is available. It remains current until {@link #take}. */
   boolean hasNext() {
     int end = unread.position();
-    while (bodyLength == 0 && end - start >= BEGIN.length) {
+    while (bodyLength == 0 && end - start >= MAX_PREFIX_LENGTH) {
       int needed = isAt(start, BEGIN) ? find(end) : 0;
       if (needed > 0) {
         return false;
@@ -57,6 +60,11 @@ final class FixFrames {
       }
     }
     return bodyLength > 0;
+  }
+
+  /** Returns whether the current message has the right BeginString. */
+  boolean isFix44() {
+    return isAt(start, FIX_44);
   }
 
   /** Returns whether any garbled bytes have been skipped so far. */
@@ -73,7 +81,11 @@ final class FixFrames {
    * bytes are needed, and -1 if a message was found.
    */
   private int find(int end) {
-    int at = start + BEGIN.length;
+    int at = start + BEGIN.length + (bytes[start + BEGIN.length] == 'T' ? 1 : 0) + ".4.4".length();
+    if (!isAt(at, LENGTH)) {
+      return 0;
+    }
+    at += LENGTH.length;
     int length = 0;
     for (int digits = 0; at < end && bytes[at] != SOH; at++, digits++) {
       if (bytes[at] < '0' || bytes[at] > '9' || digits == MAX_DIGITS) {

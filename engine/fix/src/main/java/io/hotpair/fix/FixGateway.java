@@ -1,17 +1,9 @@
 package io.hotpair.fix;
 
 import io.hotpair.engine.client.AnswerListener;
-import io.hotpair.engine.client.ClientContext;
-import io.hotpair.engine.client.FollowerContext;
-import io.hotpair.engine.client.HotpairClient;
-import io.hotpair.engine.client.OutputListener;
-import io.hotpair.engine.client.OwnerClaim;
-import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.fix.FixOperation.Kind;
 import io.hotpair.gateway.access.Accepted;
 import io.hotpair.gateway.access.Access;
-import io.hotpair.gateway.access.BackgroundThreads;
 import io.hotpair.gateway.access.Hangup;
 import io.hotpair.gateway.access.LoginAcceptor;
 import io.hotpair.gateway.access.Reloader;
@@ -21,56 +13,40 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
-import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Accepts FIX connections for a cluster that runs a {@link FixService}. The gateway stores no
  * session state. If it is killed, restart it on any host, and counterparties resume their sessions.
  *
- * <p>The thread that calls {@link #poll} serves all sessions. Background threads authenticate new
- * connections, and reread the password and TLS files.
+ * <p>The thread that calls {@link #poll} serves all sessions, and runs their media driver.
+ * Background threads authenticate new connections, and reread the password and TLS files.
  */
 public final class FixGateway implements AnswerListener, AutoCloseable {
-  /** An operation length that every cluster configuration allows. */
-  private static final int ALWAYS_ALLOWED_LENGTH = 500;
 
-  private static final long COMPLAINT_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
-  private static final String NO_CLUSTER =
-      "no cluster opens a session. Check that the watchdog and the nodes are running, and that they"
-          + " use the same cluster, channel, group, ports and interface as the gateway";
-
-  private final Settings settings;
   private final GatewayOptions options;
   private final Reloader<Access> reloader;
   private final LoginAcceptor<LogonReader.Logon> acceptor;
-  private final ExecutorService followerThread = BackgroundThreads.create("fix-followers");
+  private final ClusterLink cluster;
   private final List<FixConnection> connections = new ArrayList<>();
-  private final Long2ObjectHashMap<FixConnection> loggingOn = new Long2ObjectHashMap<>();
-  private final UnsafeBuffer operation =
-      new UnsafeBuffer(new byte[FixOperation.TEXT + MessageFilter.MAX_LENGTH]);
+
   private final ThrottledLog refusalLog = new ThrottledLog(FixGateway::log);
   private Access access;
-  private HotpairClient client;
+
   private String lost;
-  private String complaint;
-  private long nextComplaintNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(3);
 
   private FixGateway(Settings settings, GatewayOptions options) throws IOException {
-    this.settings = settings;
+
     this.options = options;
     reloader = options.access().load(FixGateway::log);
     access = reloader.current();
     acceptor = new LoginAcceptor<>(acceptorOptions(), System::nanoTime, FixGateway::log);
     try {
-      client = connect();
+      cluster = new ClusterLink(settings, this, FixGateway::log);
     } catch (RuntimeException e) {
       acceptor.close();
       throw e;
@@ -107,10 +83,6 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
     System.err.println("fix gateway: " + line);
   }
 
-  private HotpairClient connect() {
-    return HotpairClient.connect(new ClientContext().settings(settings).listener(this));
-  }
-
   /**
    * Runs one duty cycle.
    *
@@ -118,17 +90,13 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
    * @throws IOException if the gateway can no longer accept connections
    */
   public int poll() throws IOException {
-    int work = client.poll();
+    long nowNs = System.nanoTime();
+    int work = cluster.poll(nowNs);
     if (lost != null) {
       log("lost the session with the cluster: " + lost);
       endAll();
-      client.close();
-      client = connect();
+      cluster.reconnect(nowNs);
       lost = null;
-    }
-    long nowNs = System.nanoTime();
-    if (!isOpen()) {
-      complain(nowNs);
     }
     Access newest = reloader.poll();
     if (newest != null) {
@@ -168,7 +136,7 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
       refusalLog.log(compId + " is disconnected: another Logon of it is in progress", nowNs);
       CloseHelper.quietClose(authenticated.channel());
     } else {
-      connections.add(new FixConnection(this, authenticated, nowNs));
+      connections.add(new FixConnection(cluster, options, FixGateway::log, authenticated, nowNs));
     }
   }
 
@@ -177,21 +145,7 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
    * it has, and their connections wait.
    */
   public boolean isOpen() {
-    return client.isOpen();
-  }
-
-  /**
-   * Logs why counterparties have to wait, and repeats the message every minute. A reason that a
-   * node reports is logged at once. If no node responds, the first message is logged after a delay.
-   */
-  private void complain(long nowNs) {
-    String why = client.standstill();
-    boolean isNewReason = why != null && !why.equals(complaint);
-    if (isNewReason || nowNs - nextComplaintNs >= 0) {
-      complaint = why;
-      nextComplaintNs = nowNs + COMPLAINT_INTERVAL_NS;
-      log("counterparties wait: " + (why == null ? NO_CLUSTER : why));
-    }
+    return cluster.isOpen();
   }
 
   private int poll(FixConnection connection, long nowNs) {
@@ -215,70 +169,21 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   private void endAll() {
     connections.forEach(FixConnection::close);
     connections.clear();
-    loggingOn.clear();
-  }
-
-  /**
-   * Returns the executor that opens and closes the connections' subscribers. It handles one
-   * subscriber at a time, because each has its own media driver.
-   */
-  Executor followerThread() {
-    return followerThread;
-  }
-
-  GatewayOptions options() {
-    return options;
-  }
-
-  /**
-   * Offers a Logon, and routes its answer to the given connection. Returns false if the Logon
-   * cannot be offered now.
-   */
-  boolean logOn(FixConnection connection, Kind kind, DirectBuffer text) {
-    long sequence = offer(kind, 0, options.dayEnd().toSecondOfDay(), text, 0, text.capacity());
-    if (sequence > 0) {
-      loggingOn.put(sequence, connection);
-    }
-    return sequence > 0;
-  }
-
-  /** Offers an operation to the cluster, and returns the result of {@link HotpairClient#offer}. */
-  long offer(Kind kind, long owner, long connection, DirectBuffer text, int offset, int length) {
-    FixOperation.begin(operation, kind, owner, connection);
-    operation.putBytes(FixOperation.TEXT, text, offset, length);
-    try {
-      return client.offer(operation, 0, FixOperation.TEXT + length);
-    } catch (IllegalArgumentException e) {
-      FixOperation.begin(operation, Kind.TOO_LONG, owner, connection);
-      return client.offer(operation, 0, endOfField(ALWAYS_ALLOWED_LENGTH));
-    }
-  }
-
-  private int endOfField(int before) {
-    int end = before;
-    while (end > FixOperation.TEXT && operation.getByte(end - 1) != 1) {
-      end--;
-    }
-    return end;
-  }
-
-  StreamFollower follow(long owner, OwnerClaim claim, long number, OutputListener listener) {
-    return StreamFollower.follow(
-        new FollowerContext()
-            .settings(settings)
-            .owner(owner)
-            .claim(claim)
-            .after(number, 0)
-            .listener(listener));
   }
 
   @Override
   public void onAnswer(
       long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
-    FixConnection connection = loggingOn.remove(clientSequence);
-    if (connection == null || !connections.contains(connection)) {
-      return;
+    for (int i = 0; i < connections.size(); i++) {
+      if (connections.get(i).awaits(clientSequence)) {
+        onLogonAnswer(connections.get(i), buffer, offset, length);
+        return;
+      }
     }
+  }
+
+  private void onLogonAnswer(
+      FixConnection connection, DirectBuffer buffer, int offset, int length) {
     try {
       connection.onLogon(LogonAnswer.read(buffer, offset, length), System.nanoTime());
     } catch (IOException e) {
@@ -288,12 +193,9 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
       end(connection, e.toString());
       return;
     }
-    // A replaced connection whose peer has stopped reading would never notice by itself.
-    for (FixConnection other : List.copyOf(connections)) {
+    for (FixConnection other : connections) {
       if (other != connection && other.compId().equals(connection.compId())) {
-        log(other + " is disconnected: it has logged on again on another connection");
-        connections.remove(other);
-        other.close();
+        other.onReplaced();
       }
     }
   }
@@ -306,8 +208,7 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   @Override
   public void close() {
     endAll();
-    CloseHelper.quietCloseAll(reloader, client, acceptor);
-    BackgroundThreads.finish(followerThread);
+    CloseHelper.quietCloseAll(reloader, cluster, acceptor);
   }
 
   /**
@@ -321,8 +222,9 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
     Hangup.handle(() -> {});
     GatewayOptions options = GatewayOptions.ofSystemProperties();
     IdleStrategy idle = new BackoffIdleStrategy(100, 10, 1_000, TimeUnit.MICROSECONDS.toNanos(100));
-    try (FixGateway gateway = launch(Settings.defaults(), options);
-        FixMetrics metrics = new FixMetrics(gateway.settings, gateway.reloader)) {
+    Settings settings = Settings.defaults();
+    try (FixGateway gateway = launch(settings, options);
+        FixMetrics metrics = new FixMetrics(settings, gateway.reloader)) {
       metrics.start();
       Hangup.handle(gateway::reload);
       boolean isAnnounced = false;

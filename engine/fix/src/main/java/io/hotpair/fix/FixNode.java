@@ -19,8 +19,11 @@ public final class FixNode {
    * @throws InterruptedException if the main thread is interrupted
    */
   public static void main(String[] arguments) throws InterruptedException {
-    ReplicaContext context =
-        new ReplicaContext().serviceFactory(FixService::new).failureHandler(FixNode::onFailure);
+    run(new ReplicaContext());
+  }
+
+  static void run(ReplicaContext context) throws InterruptedException {
+    context.serviceFactory(FixService::new).failureHandler(FixNode::onFailure);
     if (WarmUpMode.of(Settings.defaults()) == WarmUpMode.AUTO) {
       context.set(Setting.WARM_UP, WarmUpMode.FULL); // this service has no side effects
     }

@@ -30,12 +30,24 @@ final class FixOperation {
     TOO_LONG,
     /** The gateway has sent nothing for the counterparty's heartbeat interval. */
     HEARTBEAT_DUE,
-    /** The counterparty has been silent for too long, so a TestRequest is due. */
+    /** A TestRequest is due, because the counterparty is silent or has reports to confirm. */
     TEST_DUE,
-    /** The counterparty requested messages that are no longer retained. The text names them. */
+    /** The gateway ends the session with a Logout. The text is the reason. */
     GONE,
-    /** The connection has closed. Supported since service version 3. */
-    CLOSED;
+    /**
+     * The connection has closed. Supported since service version 3. If a Logout exchange has ended
+     * it, the text is the output number of the Logout that was sent.
+     */
+    CLOSED,
+
+    /** A message with the wrong TargetCompID. Supported since service version 5. */
+    MISADDRESSED,
+
+    /**
+     * A Logon with ResetSeqNumFlag on an open connection. The answer is a {@link LogonAnswer}.
+     * Supported since service version 5.
+     */
+    RESET;
 
     private static final Kind[] ALL = values();
   }
@@ -45,6 +57,7 @@ final class FixOperation {
   /**
    * Writes the header of an operation, which is everything except the text.
    *
+   * @param owner the session's owner id. A Logon instead passes its {@link SessionPolicy}.
    * @param connection the {@link LogonAnswer#connection} id. A Logon has no such id yet, and
    *     instead passes the end of the trading day, in seconds after midnight UTC.
    */

@@ -34,6 +34,9 @@ final class FixOrder {
   /** The final OrdStatus if the order ended without being filled, otherwise 0. */
   char end;
 
+  /** The replicated time at which the order expires, or 0 if it never does. */
+  long expiryNs;
+
   FixOrder(long id, FixSession session, String clOrdId, String symbol, char side) {
     this.id = id;
     this.session = session;

@@ -1,7 +1,9 @@
 package io.hotpair.fix;
 
 import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.OrdStatusValues.Canceled;
+import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.OrdStatusValues.Expired;
 
+import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.orderbook.OrderCommands;
 import io.hotpair.engine.orderbook.sbe.CancelReason;
 import io.hotpair.engine.orderbook.sbe.MessageHeaderDecoder;
@@ -11,9 +13,9 @@ import io.hotpair.engine.orderbook.sbe.RejectReason;
 import io.hotpair.engine.orderbook.sbe.ReportStatus;
 import io.hotpair.engine.orderbook.sbe.Side;
 import io.hotpair.engine.service.Operation;
-import io.hotpair.engine.service.ReplicatedService;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /** Submits the orders of FIX sessions to the book, and tracks them while they are live. */
@@ -21,7 +23,12 @@ final class FixOrders {
   /** The first order id for FIX sessions. All higher ids also belong to FIX sessions. */
   static final long FIRST_ID = 1L << 52;
 
-  private final ReplicatedService book;
+  /** Bounds the work of one callback, so that a full book cannot stall both nodes. */
+  static final int MAX_EXPIRIES = 1024;
+
+  private final OrderBookService book;
+  private final Expiries expiries;
+
   private final ExecutionReports reports;
   private final OrderCommands commands = new OrderCommands();
   private final BookOperation operation = new BookOperation();
@@ -31,7 +38,8 @@ final class FixOrders {
   private final Long2ObjectHashMap<FixOrder> orders = new Long2ObjectHashMap<>();
   private long nextId = FIRST_ID;
 
-  FixOrders(ReplicatedService book, ExecutionReports reports) {
+  FixOrders(OrderBookService book, ExecutionReports reports, Expiries expiries) {
+    this.expiries = expiries;
     this.book = book;
     this.reports = reports;
   }
@@ -67,8 +75,39 @@ final class FixOrders {
         source, commands.replaceOrder(operation.command, 0, order.id, order.id, price, quantity));
   }
 
+  /** Removes a batch of the orders whose time has come. */
+  void expire(long nowNs) {
+    for (int i = 0; i < MAX_EXPIRIES; i++) {
+      FixOrder order = expiries.due(nowNs);
+      if (order == null) {
+        return;
+      }
+      book.onOperation(
+          operation.at(nowNs, commands.cancelOrder(operation.command, 0, order.id)), answer);
+      remove(order);
+      reports.status(order, Expired, null, null);
+    }
+  }
+
+  /** Passes any client's operation to the book. Nothing trades while expired orders remain. */
+  int apply(Operation command, MutableDirectBuffer result) {
+    return expiries.due(command.timestampNs()) == null
+        ? book.onOperation(command, result)
+        : book.onOperationWithoutTrading(command, result);
+  }
+
+  /** Sets when a live order expires, or 0 for never. */
+  void expireAt(FixOrder order, long expiryNs) {
+    if (order.expiryNs != expiryNs) {
+      expiries.remove(order);
+      order.expiryNs = expiryNs;
+      expiries.add(order);
+      expiries.schedule();
+    }
+  }
+
   private RejectReason offer(Operation source, int length) {
-    book.onOperation(operation.wrap(source, length), answer);
+    apply(operation.wrap(source, length), answer);
     report.wrapAndApplyHeader(answer, 0, header);
     return report.rejectReason();
   }
@@ -134,11 +173,13 @@ final class FixOrders {
   /** Starts tracking an order that may rest in the book. */
   void add(FixOrder order) {
     orders.put(order.id, order);
+    expiries.add(order);
     order.session.orders.put(order.clOrdId, order);
   }
 
   private void remove(FixOrder order) {
     orders.remove(order.id);
+    expiries.remove(order);
     order.session.orders.remove(order.clOrdId);
   }
 
@@ -159,5 +200,6 @@ final class FixOrders {
   void restore(long next) {
     nextId = next;
     orders.clear();
+    expiries.clear();
   }
 }

@@ -9,8 +9,8 @@ import java.nio.ByteBuffer;
 
 /**
  * Publishes messages to FIX sessions. Each message is one output to the session's owner. The
- * output's number is the MsgSeqNum, and its timestamp is the original sending time. The gateway
- * adds the FIX header.
+ * output's number determines the MsgSeqNum, and its timestamp is the original sending time. The
+ * gateway adds the FIX header.
  */
 final class FixOutput {
   /** The capacity of a field value. The longest value is one character shorter. */
@@ -42,12 +42,16 @@ final class FixOutput {
   /**
    * Publishes the current message.
    *
-   * @return its MsgSeqNum, or 0 if some nodes do not support outputs yet
+   * @return its output number, or 0 if some nodes do not support outputs yet
    */
   long send(FixSession to) {
     bytes.clear();
     message.put(bytes);
     outputs.buffer().putBytes(0, bytes.array(), 0, bytes.position());
-    return outputs.toOwner(to.owner, bytes.position());
+    long number = outputs.toOwner(to.owner, bytes.position());
+    if (number > 0) {
+      to.receipts.onPublished(number, !Fields.isSessionLayer(Fields.type(message)), to.isLoggedOn);
+    }
+    return number;
   }
 }

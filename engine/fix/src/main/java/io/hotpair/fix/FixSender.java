@@ -7,6 +7,7 @@ import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgType;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.NewSeqNo;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.OrigSendingTime;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.PossDupFlag;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.PossResend;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.SenderCompID;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.SendingTime;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.TargetCompID;
@@ -46,11 +47,12 @@ final class FixSender {
   /**
    * Queues a message.
    *
+   * @param isPossResend whether the message may have been sent with another MsgSeqNum
    * @param text the MsgType field, followed by the body fields
    */
-  void send(long number, DirectBuffer text, int offset, int length) {
+  void send(long number, boolean isPossResend, DirectBuffer text, int offset, int length) {
     begin((char) text.getByte(offset + TYPE), number, false);
-    frame(text, offset + FIELDS, length - FIELDS);
+    frameBody(isPossResend, text, offset, length);
   }
 
   /**
@@ -59,10 +61,23 @@ final class FixSender {
    * @param originalTimeMs the message's original timestamp in cluster time, which may be ahead of
    *     this host's clock
    */
-  void resend(long number, long originalTimeMs, DirectBuffer text, int offset, int length) {
+  void resend(
+      long number,
+      boolean isPossResend,
+      long originalTimeMs,
+      DirectBuffer text,
+      int offset,
+      int length) {
     begin((char) text.getByte(offset + TYPE), number, true);
-    time.setEpochMilli(Math.min(originalTimeMs, System.currentTimeMillis()));
+    time.setEpochMilli(Math.min(originalTimeMs, time.getEpochMilli()));
     header.addField(OrigSendingTime).setTimestampMillis(time);
+    frameBody(isPossResend, text, offset, length);
+  }
+
+  private void frameBody(boolean isPossResend, DirectBuffer text, int offset, int length) {
+    if (isPossResend) {
+      header.addField(PossResend).setBoolean(true);
+    }
     frame(text, offset + FIELDS, length - FIELDS);
   }
 
@@ -131,5 +146,9 @@ final class FixSender {
 
   boolean isFull() {
     return end > HIGH_WATERMARK;
+  }
+
+  String counterparty() {
+    return counterparty;
   }
 }

@@ -9,15 +9,12 @@ import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.NewOrderSingle;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.OrderCancelReplaceRequest;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.OrderCancelRequest;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.Account;
-import static com.paritytrading.philadelphia.fix44.FIX44Tags.BusinessRejectReason;
-import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgSeqNum;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgType;
-import static com.paritytrading.philadelphia.fix44.FIX44Tags.RefMsgType;
-import static com.paritytrading.philadelphia.fix44.FIX44Tags.RefSeqNum;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.SenderCompID;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.SendingTime;
 
 import com.paritytrading.philadelphia.FIXMessage;
+import com.paritytrading.philadelphia.fix44.FIX44Enumerations.BusinessRejectReasonValues;
 import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
@@ -31,12 +28,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The order book, extended with replicated FIX sessions. Each message from a counterparty is an
  * operation that holds the FIX text without credentials. Each message to a counterparty is an
- * output to the session's owner, and the output's number is its MsgSeqNum. Non-FIX clients can use
- * the order book at the same time, with its usual operations.
+ * output to the session's owner, and the output's number determines its MsgSeqNum. Non-FIX clients
+ * can use the order book at the same time, with its usual operations.
  */
 public final class FixService implements ReplicatedService {
   /**
@@ -50,6 +48,9 @@ public final class FixService implements ReplicatedService {
    * Account.
    */
   private static final int STRICT = 4;
+
+  /** The first service version with resets, expiry, and the checks of {@link MessageChecks}. */
+  private static final int RESETS = 5;
 
   private static final int MAX_FIELDS = 64;
 
@@ -98,12 +99,17 @@ public final class FixService implements ReplicatedService {
   private final FixOutput output = new FixOutput();
   private final FixSessions sessions = new FixSessions();
   private final SessionRules rules = new SessionRules(output);
+  private final Rejections rejections = new Rejections(output);
+  private final LogonRules logons = new LogonRules(sessions, rules);
+  private final MessageChecks checks = new MessageChecks(rules, rejections);
+  private final Expiries expiries = new Expiries();
   private final ExecutionReports reports = new ExecutionReports(output, sessions);
-  private final FixOrders orders = new FixOrders(book, reports);
+  private final FixOrders orders = new FixOrders(book, reports, expiries);
   private final FIXMessage message = new FIXMessage(MAX_FIELDS, FixOutput.VALUE_CAPACITY);
   private ByteBuffer text = ByteBuffer.allocate(1 << 12);
   private boolean isFix44;
   private boolean isStrict;
+  private boolean hasResets;
   private Kind lastKind;
   private OrderRules orderRules;
 
@@ -115,11 +121,12 @@ public final class FixService implements ReplicatedService {
   @Override
   public void onStart(ServiceContext context) {
     book.onStart(new SharedContext(context));
+    expiries.start(context);
   }
 
   @Override
   public int rulesVersion() {
-    return STRICT;
+    return RESETS;
   }
 
   @Override
@@ -130,13 +137,23 @@ public final class FixService implements ReplicatedService {
       // is still logged on.
       sessions.all().forEach(session -> session.isLoggedOn = session.connection > 0);
     }
+    if (!hasResets && version >= RESETS) {
+      sessions.all().forEach(FixSession::upgrade);
+      sessions.sortCopies();
+    }
     isFix44 = version >= FIX_44;
     isStrict = version >= STRICT;
+    hasResets = version >= RESETS;
+    rules.resets(hasResets);
+    rejections.resets(hasResets);
     rules.fix44(isFix44);
     reports.fix44(isFix44);
-    lastKind = isFix44 ? Kind.CLOSED : Kind.GONE;
+    Kind earlierKind = isFix44 ? Kind.CLOSED : Kind.GONE;
+    lastKind = hasResets ? Kind.RESET : earlierKind;
     orderRules =
-        isFix44 ? new Fix44OrderRules(orders, reports) : new LegacyOrderRules(orders, reports);
+        isFix44
+            ? new Fix44OrderRules(orders, reports, hasResets)
+            : new LegacyOrderRules(orders, reports);
   }
 
   @Override
@@ -144,8 +161,10 @@ public final class FixService implements ReplicatedService {
     DirectBuffer buffer = operation.buffer();
     int offset = operation.offset();
     reports.at(operation.timestampNs());
+    orders.expire(operation.timestampNs()); // the timer may be late
+
     if (!FixOperation.isGatewayOperation(buffer, offset, operation.length(), lastKind)) {
-      int length = book.onOperation(operation, answer);
+      int length = orders.apply(operation, answer);
       orders.onNonFixAnswer(answer);
       return length;
     }
@@ -153,22 +172,36 @@ public final class FixService implements ReplicatedService {
     Kind kind = FixOperation.kind(buffer, offset);
     if (kind == Kind.LOGON || kind == Kind.DROP_COPY_LOGON) {
       return onLogon(
-          kind, FixOperation.connection(buffer, offset), operation.timestampNs(), answer);
+          new LogonRules.Attempt(
+              message,
+              kind == Kind.DROP_COPY_LOGON,
+              SessionPolicy.decode(FixOperation.owner(buffer, offset)),
+              FixOperation.connection(buffer, offset),
+              operation.timestampNs()),
+          answer);
     }
     FixSession session = sessions.of(FixOperation.owner(buffer, offset));
+    if (kind == Kind.RESET && session != null) {
+      return write(
+          logons.onReset(
+              session, FixOperation.connection(buffer, offset), message, operation.timestampNs()),
+          answer);
+    }
     if (session == null || session.connection != FixOperation.connection(buffer, offset)) {
       // The message came from a replaced connection. The counterparty resends it on the new
       // connection.
       return 0;
     }
+    if (hasResets && !session.isLoggedOn && kind != Kind.CLOSED) {
+      return 0; // a Logout has ended this connection (F1)
+    }
     switch (kind) {
       case HEARTBEAT_DUE -> rules.heartbeat(session);
       case TEST_DUE -> rules.testRequest(session);
-      case GONE ->
-          rules.logout(
-              session, new String(text.array(), 0, text.limit(), StandardCharsets.US_ASCII));
-      case CLOSED -> session.isLoggedOn = false;
-      default -> onMessage(session, operation, kind == Kind.MESSAGE ? form : Form.TOO_LONG);
+      case GONE -> rules.logout(session, text());
+      case CLOSED -> rules.onClosed(session, text());
+      default ->
+          onMessage(session, operation, kind, defect(kind == Kind.TOO_LONG ? Form.TOO_LONG : form));
     }
     return 0;
   }
@@ -193,49 +226,55 @@ public final class FixService implements ReplicatedService {
     }
   }
 
-  private int onLogon(Kind kind, long dayEndSecond, long nowNs, MutableDirectBuffer answer) {
+  private String text() {
+    return new String(text.array(), 0, text.limit(), StandardCharsets.US_ASCII);
+  }
+
+  private @Nullable Refusal defect(Form form) {
+    if (isStrict && form == Form.MALFORMED) {
+      return new Refusal(
+          0,
+          hasResets ? MessageFilter.rejectReason(text()) : Other,
+          "the message is malformed: a tag is not a number, a header tag is repeated, or a data"
+              + " field does not have its stated length");
+    }
+    return form == Form.COMPLETE
+        ? null
+        : new Refusal(0, ValueIsIncorrect, "the message, or a field of it, is too long");
+  }
+
+  private int onLogon(LogonRules.Attempt logon, MutableDirectBuffer answer) {
     if (message.valueOf(SenderCompID) == null) {
       return 0;
     }
     FixSession session = sessions.of(message.valueOf(SenderCompID).toString());
-    String refusal = rules.whyRefused(session, message);
-    if (refusal != null && isFix44 && session.isLoggedOn) {
-      // Publish nothing, so that the logged-on connection sees neither a Logout nor a gap.
-      return new LogonAnswer(session.owner, session.connection, session.next, refusal)
-          .write(answer);
-    }
-    long number = refusal == null ? rules.logon(session, message) : rules.logout(session, refusal);
-    if (number == 0) {
-      return 0;
-    }
-    if (kind == Kind.DROP_COPY_LOGON) {
-      sessions.copies(session);
-    }
-    session.connection = number;
-    if (isFix44) {
-      session.isLoggedOn = refusal == null;
-      session.ids.endDaysAt(dayEndSecond, nowNs);
-    }
-    return new LogonAnswer(session.owner, number, session.next).write(answer);
+    return write(
+        hasResets
+            ? logons.onLogon(session, logon)
+            : logons.onLogonWithoutResets(session, logon, isFix44),
+        answer);
   }
 
-  private void onMessage(FixSession session, Operation operation, Form form) {
+  private static int write(@Nullable LogonAnswer result, MutableDirectBuffer answer) {
+    return result == null ? 0 : result.write(answer);
+  }
+
+  private void onMessage(
+      FixSession session, Operation operation, Kind kind, @Nullable Refusal defect) {
     if (isFix44) {
       session.ids.at(operation.timestampNs());
+    }
+    if (hasResets
+        && !checks.admit(
+            session, message, kind == Kind.MISADDRESSED, defect, operation.timestampNs())) {
+      return;
     }
     try {
       if (!rules.onMessageInSequence(session, message)) {
         return;
       }
-      if (isStrict && form == Form.MALFORMED) {
-        throw new Refusal(
-            0,
-            Other,
-            "the message is malformed: a tag is not a number, a header tag is repeated, or a data"
-                + " field does not have its stated length");
-      }
-      if (form != Form.COMPLETE) {
-        throw new Refusal(0, ValueIsIncorrect, "the message, or a field of it, is too long");
+      if (defect != null) {
+        throw defect;
       }
       Fields.required(message, MsgType);
       Fields.required(message, SendingTime);
@@ -243,8 +282,21 @@ public final class FixService implements ReplicatedService {
         // Reports repeat the Account, and FIX engines reject a report with an empty field.
         Fields.required(message, Account);
       }
+      if (hasResets && Fields.type(message) == BusinessMessageReject) {
+        return; // two engines must not reject each other's rejections forever
+      }
       if (session.isDropCopy) {
-        refuse(session, NotAuthorized, "this session gets copies only");
+        rejections.refuse(session, message, NotAuthorized, "this session gets copies only");
+        return;
+      }
+      if (hasResets
+          && Fields.isOrderRequest(Fields.type(message))
+          && MessageChecks.predatesReset(session, message)) {
+        rejections.refuse(
+            session,
+            message,
+            BusinessRejectReasonValues.Other,
+            "this request was first sent before the last reset: see its reports");
         return;
       }
       switch (Fields.type(message)) {
@@ -253,26 +305,24 @@ public final class FixService implements ReplicatedService {
         case OrderCancelReplaceRequest -> orderRules.onReplace(session, message, operation);
         default -> {
           if (!isFix44 || Fields.type(message) != BusinessMessageReject) {
-            refuse(
+            rejections.refuse(
                 session,
+                message,
                 UnsupportedMessageType,
                 "orders are entered (D), cancelled (F) and replaced (G) here");
           }
         }
       }
     } catch (Refusal refusal) {
-      rules.reject(session, message, refusal);
+      rejections.reject(session, message, refusal);
     }
   }
 
-  private void refuse(FixSession session, int reason, String why) {
-    String type = message.getMsgType().toString();
-    FIXMessage reject = output.begin(BusinessMessageReject);
-    reject.addField(RefSeqNum).setInt(Fields.integerOrNone(message, MsgSeqNum));
-    reject.addField(RefMsgType).setString(type);
-    reject.addField(BusinessRejectReason).setInt(reason);
-    output.text(why);
-    output.send(session);
+  @Override
+  public void onTimer(long correlationId, long timestampNs) {
+    reports.at(timestampNs);
+    orders.expire(timestampNs);
+    expiries.schedule();
   }
 
   /** Returns the digest of the state. Hotpair's own digest covers the messages sent to sessions. */
@@ -283,13 +333,13 @@ public final class FixService implements ReplicatedService {
 
   @Override
   public void writeSnapshot(SnapshotOutput out) {
-    new FixSnapshot(sessions, orders, reports, isFix44).write(out);
+    new FixSnapshot(sessions, orders, reports, isFix44, hasResets).write(out);
     book.writeSnapshot(out);
   }
 
   @Override
   public void readSnapshot(SnapshotInput input) {
-    new FixSnapshot(sessions, orders, reports, isFix44).read(input);
+    new FixSnapshot(sessions, orders, reports, isFix44, hasResets).read(input);
     book.readSnapshot(input);
   }
 }

@@ -2,11 +2,12 @@ package io.hotpair.fix;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The replicated state of a FIX session, which is everything that must survive a gateway restart.
- * The outgoing MsgSeqNum is not stored here: it is the owner's output number, which Hotpair
- * maintains.
+ * The outgoing MsgSeqNum is not stored here: it follows from the owner's output number, which
+ * Hotpair maintains.
  */
 final class FixSession {
   final String compId;
@@ -31,9 +32,36 @@ final class FixSession {
 
   final UsedIds ids = new UsedIds(UsedIds.MAX_IDS);
 
+  // The remaining fields count only from service version 5.
+
+  final Receipts receipts = new Receipts();
+  SessionPolicy policy = SessionPolicy.INITIAL;
+  Numbering numbering = Numbering.NEVER_RESET;
+
+  /** The replicated time of the last accepted Logon. */
+  long logonNs;
+
+  /** The SendingTime of the last accepted Logon. */
+  long logonSentMs;
+
+  /** The Logons since the last accepted one that were refused for a low MsgSeqNum. */
+  long lowLogons;
+
+  /** The latest time at which the counterparty first sent an order request, by its own clock. */
+  long lastRequestMs;
+
+  /** The value of {@link #lastRequestMs} at the last reset. */
+  long lastRequestBeforeResetMs;
+
   FixSession(String compId, long owner) {
     this.compId = compId;
     this.owner = owner;
+  }
+
+  /** Assumes the worst about what service versions before 5 did not record. */
+  void upgrade() {
+    receipts.assumeUnconfirmed();
+    lastRequestMs = TimeUnit.NANOSECONDS.toMillis(ids.dayEndNs());
   }
 
   /**

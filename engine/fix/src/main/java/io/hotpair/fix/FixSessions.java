@@ -1,6 +1,7 @@
 package io.hotpair.fix;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** All FIX sessions that have ever logged on, in the order of their first Logon. */
@@ -34,6 +35,11 @@ final class FixSessions {
       session.isDropCopy = true;
       dropCopies.add(session);
     }
+  }
+
+  /** Puts the drop-copy sessions in the order that a replica has after it has read a snapshot. */
+  void sortCopies() {
+    dropCopies.sort(Comparator.comparingLong(session -> session.owner));
   }
 
   /** Returns the sessions that receive copies of all execution reports. */

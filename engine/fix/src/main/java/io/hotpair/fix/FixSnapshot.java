@@ -14,11 +14,13 @@ import org.agrona.collections.Long2ObjectHashMap;
  * counts. One frame follows for each session, each order and each ClOrdID of the trading day.
  *
  * <p>Before service version 3, the snapshot uses the first format, so that older nodes can read it.
- * That format has no frames for the day's ClOrdIDs.
+ * That format has no frames for the day's ClOrdIDs. From version 5, the third format appends the
+ * state of resets to each session, and the expiry to each order.
  */
 final class FixSnapshot {
   private static final long FIRST_FORMAT = 0x4649_5801;
   private static final long FORMAT = 0x4649_5802;
+  private static final long THIRD_FORMAT = 0x4649_5803;
   private static final int IS_DROP_COPY = 1;
   private static final int IS_LOGGED_ON = 2;
   private static final int HAS_ALL_IDS = 4;
@@ -28,11 +30,18 @@ final class FixSnapshot {
   private final FixOrders orders;
   private final ExecutionReports reports;
   private final boolean isFix44;
+  private final boolean hasResets;
   private final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
   private int at;
   private int length;
 
-  FixSnapshot(FixSessions sessions, FixOrders orders, ExecutionReports reports, boolean isFix44) {
+  FixSnapshot(
+      FixSessions sessions,
+      FixOrders orders,
+      ExecutionReports reports,
+      boolean isFix44,
+      boolean hasResets) {
+    this.hasResets = hasResets;
     this.sessions = sessions;
     this.orders = orders;
     this.reports = reports;
@@ -46,7 +55,8 @@ final class FixSnapshot {
             .distinct()
             .sorted(Comparator.comparingLong(order -> order.id))
             .toArray(FixOrder[]::new);
-    longs(isFix44 ? FORMAT : FIRST_FORMAT, sessions.all().size(), all.length);
+    long earlierFormat = isFix44 ? FORMAT : FIRST_FORMAT;
+    longs(hasResets ? THIRD_FORMAT : earlierFormat, sessions.all().size(), all.length);
     longs(orders.nextId(), reports.count());
     if (isFix44) {
       longs(sessions.all().stream().mapToLong(session -> session.ids.all().size()).sum());
@@ -77,7 +87,35 @@ final class FixSnapshot {
       longs(session.ids.dayEndNs());
     }
     text(session.compId);
+    if (hasResets) {
+      writeResets(session);
+    }
     end(out);
+  }
+
+  private void writeResets(FixSession session) {
+    Numbering numbering = session.numbering;
+    Receipts receipts = session.receipts;
+    longs(session.policy.encode(), session.logonNs, session.logonSentMs, session.lowLogons);
+    longs(session.lastRequestMs, session.lastRequestBeforeResetMs);
+    longs(numbering.logon(), numbering.firstCarried(), numbering.carried(), numbering.lastSent());
+    longs(
+        receipts.lastConfirmed, receipts.firstUnconfirmed, receipts.lastReport, receipts.lastSent);
+  }
+
+  private void readResets(FixSession session) {
+    session.policy = SessionPolicy.decode(number());
+    check(session.policy != null, "a session has no policy");
+    session.logonNs = number();
+    session.logonSentMs = number();
+    session.lowLogons = number();
+    session.lastRequestMs = number();
+    session.lastRequestBeforeResetMs = number();
+    session.numbering = new Numbering(number(), number(), number(), number());
+    session.receipts.lastConfirmed = number();
+    session.receipts.firstUnconfirmed = number();
+    session.receipts.lastReport = number();
+    session.receipts.lastSent = number();
   }
 
   private void write(FixOrder order, SnapshotOutput out) {
@@ -88,6 +126,9 @@ final class FixSnapshot {
     if (isFix44) {
       text(order.symbol);
       text(order.account == null ? "" : order.account);
+      if (hasResets) {
+        longs(order.expiryNs);
+      }
       if (order.account != null && order.account.isEmpty()) {
         // Reports distinguish an empty Account from a missing Account. Older readers ignore the
         // rest of a frame.
@@ -125,7 +166,7 @@ final class FixSnapshot {
   void read(SnapshotInput input) {
     next(input);
     long format = number();
-    if (format != FIRST_FORMAT && format != FORMAT) {
+    if (format != FIRST_FORMAT && format != FORMAT && format != THIRD_FORMAT) {
       throw new IllegalArgumentException("not a snapshot of an order book with FIX sessions");
     }
     boolean isFirst = format == FIRST_FORMAT;
@@ -137,12 +178,12 @@ final class FixSnapshot {
     sessions.clear();
     for (long i = 0; i < sessionCount; i++) {
       next(input);
-      readSession(isFirst);
+      readSession(format);
     }
     Long2ObjectHashMap<FixOrder> read = new Long2ObjectHashMap<>();
     for (long i = 0; i < orderCount; i++) {
       next(input);
-      FixOrder order = readOrder(isFirst);
+      FixOrder order = readOrder(format);
       read.put(order.id, order);
       if (!order.isDone()) {
         orders.add(order);
@@ -156,7 +197,8 @@ final class FixSnapshot {
     }
   }
 
-  private void readSession(boolean isFirst) {
+  private void readSession(long format) {
+    boolean isFirst = format == FIRST_FORMAT;
     long next = number();
     long connection = number();
     long flags = number();
@@ -169,9 +211,15 @@ final class FixSnapshot {
     if ((flags & IS_DROP_COPY) != 0) {
       sessions.copies(session);
     }
+    if (format == THIRD_FORMAT) {
+      readResets(session);
+    } else if (hasResets) {
+      session.upgrade();
+    }
   }
 
-  private FixOrder readOrder(boolean isFirst) {
+  private FixOrder readOrder(long format) {
+    boolean isFirst = format == FIRST_FORMAT;
     long id = number();
     FixSession session = sessions.of(number());
     check(session != null, "an order's session is missing");
@@ -191,6 +239,7 @@ final class FixSnapshot {
     if (!isFirst) {
       order.end = (char) symbolOrEnd;
       String account = text();
+      order.expiryNs = format == THIRD_FORMAT ? number() : 0;
       boolean hasAccount = !account.isEmpty() || (at < length && number() == HAS_EMPTY_ACCOUNT);
       order.account = hasAccount ? account : null;
     }

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
  * @param dropCopies the CompIDs that may log on to receive copies of all execution reports
  * @param dayEnd the end of the trading day, in UTC. A ClOrdID must be unique within a trading day.
  * @param access the authentication and TLS options
+ * @param sessionOptions the daily resets, the expiry of orders and the check of SendingTime
  */
 public record GatewayOptions(
     String host,
@@ -24,7 +25,31 @@ public record GatewayOptions(
     Set<String> sessions,
     Set<String> dropCopies,
     LocalTime dayEnd,
-    GatewayAccess access) {
+    GatewayAccess access,
+    SessionOptions sessionOptions) {
+  /** Validates the options. */
+  public GatewayOptions {
+    for (String daily : sessionOptions.dailyResets()) {
+      if (!sessions.contains(daily) && !dropCopies.contains(daily)) {
+        throw new IllegalArgumentException(
+            "fix.daily.resets names "
+                + daily
+                + ": add it to fix.sessions or fix.drop.copies, or remove it");
+      }
+    }
+  }
+
+  /** Creates options with {@link SessionOptions#DEFAULT}. */
+  public GatewayOptions(
+      String host,
+      int port,
+      String compId,
+      Set<String> sessions,
+      Set<String> dropCopies,
+      LocalTime dayEnd,
+      GatewayAccess access) {
+    this(host, port, compId, sessions, dropCopies, dayEnd, access, SessionOptions.DEFAULT);
+  }
 
   /**
    * Reads the options from these system properties.
@@ -35,6 +60,8 @@ public record GatewayOptions(
    *   <li>{@code fix.comp.id}, HOTPAIR by default
    *   <li>{@code fix.sessions} and {@code fix.drop.copies}, which are comma-separated CompIDs
    *   <li>{@code fix.day.end}, 00:00 by default
+   *   <li>{@code fix.daily.resets}, {@code fix.day.orders.expire} and {@code
+   *       fix.sending.time.tolerance.s}; see {@link SessionOptions}
    *   <li>{@code fix.passwords}, {@code fix.keystore} and {@code fix.keystore.password.file}; see
    *       {@link GatewayAccess}
    * </ul>
@@ -50,7 +77,13 @@ public record GatewayOptions(
             set("fix.sessions"),
             set("fix.drop.copies"),
             time(System.getProperty("fix.day.end", "00:00")),
-            GatewayAccess.ofSystemProperties());
+            GatewayAccess.ofSystemProperties(),
+            SessionOptions.parse(
+                set("fix.daily.resets"),
+                System.getProperty("fix.day.orders.expire", "false"),
+                System.getProperty(
+                    "fix.sending.time.tolerance.s",
+                    Integer.toString(SessionOptions.DEFAULT.sendingTimeToleranceS()))));
     if (options.sessions.isEmpty() && options.dropCopies.isEmpty()) {
       throw new IllegalArgumentException(
           "no counterparty is configured: set -Dfix.sessions to their CompIDs");

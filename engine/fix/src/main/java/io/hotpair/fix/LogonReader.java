@@ -54,7 +54,7 @@ final class LogonReader implements LoginReader<LogonReader.Logon> {
         throw new IOException("it closed the connection before its Logon");
       }
       boolean isComplete = frames.hasNext();
-      if (frames.hasSkippedBytes()) {
+      if (frames.hasSkippedBytes() || (isComplete && !frames.isFix44())) {
         throw new ProtocolException(
             "its first bytes are not a FIX 4.4 message; check its BeginString, BodyLength and"
                 + " CheckSum, and that both sides or neither use TLS");

@@ -125,6 +125,10 @@ final class LogonRequest {
     return Fields.integerOrNone(fields, HeartBtInt);
   }
 
+  boolean isReset() {
+    return Fields.isYes(fields, ResetSeqNumFlag);
+  }
+
   /** Returns the Logon without credentials, as the cluster receives and journals it. */
   DirectBuffer text() {
     ByteBuffer text =

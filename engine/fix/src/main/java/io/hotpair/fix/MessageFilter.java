@@ -1,14 +1,19 @@
 package io.hotpair.fix;
 
+import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.SessionRejectReasonValues.InvalidTagNumber;
+import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.SessionRejectReasonValues.Other;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgSeqNum;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgType;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.NewPassword;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.OrigSendingTime;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.Password;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.PossDupFlag;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.SenderCompID;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.SendingTime;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.TargetCompID;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -24,12 +29,15 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class MessageFilter {
   /**
    * The text that replaces a malformed field and all fields after it. The service cannot parse this
-   * text, so it rejects the message but still counts the MsgSeqNum.
+   * text, so it rejects the message but still counts the MsgSeqNum. The SessionRejectReason
+   * follows.
    */
   private static final String MALFORMED = "0=";
 
   /** Maximum length of a result. */
-  static final int MAX_LENGTH = FixFrames.MAX_BODY_LENGTH + MALFORMED.length();
+  static final int MAX_LENGTH = FixFrames.MAX_BODY_LENGTH + MALFORMED.length() + 2;
+
+  private static final Pattern REASON = Pattern.compile("\001" + MALFORMED + "(\\d\\d?)$");
 
   private final FieldReader reader = new FieldReader();
   private final UnsafeBuffer result = new UnsafeBuffer(new byte[MAX_LENGTH]);
@@ -52,9 +60,20 @@ final class MessageFilter {
       }
     }
     if (reader.defect() != null) {
-      end += result.putStringWithoutLengthAscii(end, MALFORMED);
+      end += result.putStringWithoutLengthAscii(end, MALFORMED + reader.rejectReason());
     }
     return end;
+  }
+
+  /** Returns whether the last message had a field that does not start with a tag. */
+  boolean hasInvalidTag() {
+    return reader.defect() != null && reader.rejectReason() == InvalidTagNumber;
+  }
+
+  /** Returns the SessionRejectReason at the end of a malformed result. Older gateways give none. */
+  static int rejectReason(String result) {
+    Matcher reason = REASON.matcher(result);
+    return reason.find() ? Integer.parseInt(reason.group(1)) : Other;
   }
 
   /** Returns whether a MsgType is Logon (A) or UserRequest (BE). */
@@ -65,7 +84,14 @@ final class MessageFilter {
 
   private static boolean isHeader(int tag) {
     return switch (tag) {
-      case MsgType, SenderCompID, TargetCompID, MsgSeqNum, SendingTime, PossDupFlag -> true;
+      case MsgType,
+          SenderCompID,
+          TargetCompID,
+          MsgSeqNum,
+          SendingTime,
+          PossDupFlag,
+          OrigSendingTime ->
+          true;
       default -> false;
     };
   }

@@ -2,6 +2,7 @@ package io.hotpair.fix;
 
 import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.OrdTypeValues.Limit;
 import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.OrdTypeValues.Market;
+import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.PriceTypeValues.PerUnit;
 import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.SideValues.Buy;
 import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.SideValues.Sell;
 import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.TimeInForceValues.Day;
@@ -12,11 +13,17 @@ import static com.paritytrading.philadelphia.fix44.FIX44Tags.CashOrderQty;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.DiscretionInst;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.EffectiveTime;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.ExecInst;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.ExpireDate;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.ExpireTime;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.MaxFloor;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.MaxShow;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.MinQty;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.OrdType;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.OrderID;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.OrderPercent;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.PegOffsetValue;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.Price;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.PriceType;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.StopPx;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.Symbol;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.TargetStrategy;
@@ -79,6 +86,41 @@ final class OrderTerms {
       case TargetStrategy -> "TargetStrategy";
       default -> null;
     };
+  }
+
+  /** Returns why an otherwise supported order could be read in two ways, or null. */
+  static String whyAmbiguous(FIXMessage message) throws Refusal {
+    if (message.valueOf(ExpireTime) != null || message.valueOf(ExpireDate) != null) {
+      return "ExpireTime (126) and ExpireDate (432) are not supported";
+    }
+    if (message.valueOf(MaxShow) != null) {
+      return "MaxShow (210) is not supported";
+    }
+    if (message.valueOf(PriceType) != null && Fields.integerOrNone(message, PriceType) != PerUnit) {
+      return "PriceType must be 2";
+    }
+    boolean hasPrice = message.valueOf(Price) != null && Fields.integerOrNone(message, Price) != 0;
+    return hasPrice && Fields.character(message, OrdType) == Market
+        ? "a market order must have no Price"
+        : null;
+  }
+
+  /**
+   * Returns whether a request has another order's OrderID. A placeholder such as NONE or 0 is none.
+   */
+  static boolean namesAnotherOrder(FIXMessage message, FixOrder order) {
+    FIXValue given = message.valueOf(OrderID);
+    if (given == null) {
+      return false;
+    }
+    String id = Long.toString(order.id);
+    return given.length() == id.length()
+        && !given.contentEquals(id)
+        && given.chars().allMatch(Character::isDigit);
+  }
+
+  static boolean isDay(FIXMessage message) throws Refusal {
+    return optional(message, TimeInForce, Day) == Day;
   }
 
   private static char optional(FIXMessage message, int tag, char otherwise) throws Refusal {

@@ -11,29 +11,32 @@ import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.TestRequest;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.BeginSeqNo;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.EncryptMethod;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.EndSeqNo;
-import static com.paritytrading.philadelphia.fix44.FIX44Tags.GapFillFlag;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.HeartBtInt;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgSeqNum;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.NewSeqNo;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.PossDupFlag;
-import static com.paritytrading.philadelphia.fix44.FIX44Tags.RefMsgType;
-import static com.paritytrading.philadelphia.fix44.FIX44Tags.RefSeqNum;
-import static com.paritytrading.philadelphia.fix44.FIX44Tags.RefTagID;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.ResetSeqNumFlag;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.SenderCompID;
-import static com.paritytrading.philadelphia.fix44.FIX44Tags.SessionRejectReason;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.TestReqID;
 
 import com.paritytrading.philadelphia.FIXMessage;
 import com.paritytrading.philadelphia.FIXValue;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The replicated part of the FIX session layer. It checks incoming sequence numbers and responds to
  * session-level messages. The gateway serves resends by itself, from the retained outputs.
  */
 final class SessionRules {
+  /** Starts a TestReqID that names the last report before it. The answer confirms the reports. */
+  private static final String RECEIPT = "reports-";
+
+  private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
+
   private final FixOutput output;
   private boolean isFix44;
+  private boolean hasResets;
 
   SessionRules(FixOutput output) {
     this.output = output;
@@ -44,9 +47,26 @@ final class SessionRules {
     isFix44 = isInForce;
   }
 
-  /** Returns the reason for refusing a Logon, or null if the Logon is acceptable. */
+  /** Sets whether service version 5 applies. */
+  void resets(boolean isInForce) {
+    hasResets = isInForce;
+  }
+
+  /** Returns why the service versions before 5 refuse a Logon, or null if they accept it. */
   String whyRefused(FixSession session, FIXMessage message) {
+    String problem = whyUnsupported(message);
+    if (problem != null) {
+      return problem;
+    }
+    if (Fields.isYes(message, ResetSeqNumFlag)) {
+      return "ResetSeqNumFlag: numbers go on here, the next one is " + session.next;
+    }
     long sequence = Fields.integerOrNone(message, MsgSeqNum);
+    return sequence < session.next ? tooLow(session, sequence) : null;
+  }
+
+  /** Returns why a Logon's heartbeat interval or encryption is unacceptable, or null. */
+  String whyUnsupported(FIXMessage message) {
     int leastHeartbeat = isFix44 ? 0 : 1;
     if (Fields.integerOrNone(message, HeartBtInt) < leastHeartbeat) {
       return "HeartBtInt must be " + leastHeartbeat + " or more, in seconds";
@@ -54,21 +74,21 @@ final class SessionRules {
     if (isFix44 && Fields.integerOrNone(message, EncryptMethod) > 0) {
       return "EncryptMethod must be 0: there is no encryption here";
     }
-    if (Fields.isYes(message, ResetSeqNumFlag)) {
-      return "ResetSeqNumFlag: numbers go on here, the next one is " + session.next;
-    }
-    return sequence < session.next ? tooLow(session, sequence) : null;
+    return null;
   }
 
   /**
    * Accepts a Logon and publishes the response.
    *
-   * @return the MsgSeqNum of the response, or 0 if the cluster cannot publish outputs yet
+   * @return the output number of the response, or 0 if the cluster cannot publish outputs yet
    */
   long logon(FixSession session, FIXMessage message) {
     FIXMessage logon = output.begin(Logon);
     logon.addField(EncryptMethod).setInt(0);
     logon.addField(HeartBtInt).setInt(Fields.integerOrNone(message, HeartBtInt));
+    if (Fields.isYes(message, ResetSeqNumFlag)) {
+      logon.addField(ResetSeqNumFlag).setBoolean(true);
+    }
     long number = output.send(session);
     if (number == 0) {
       return 0;
@@ -90,11 +110,13 @@ final class SessionRules {
     char type = Fields.type(message);
     long sequence = Fields.integerOrNone(message, MsgSeqNum);
     FIXValue sender = message.valueOf(SenderCompID);
-    if (sequence < 1 || sender == null || !sender.contentEquals(session.compId)) {
+    boolean isInResetMode = Fields.isInResetMode(message);
+    long lowest = hasResets && isInResetMode ? 0 : 1;
+    if (sequence < lowest || sender == null || !sender.contentEquals(session.compId)) {
       logout(session, "MsgSeqNum or SenderCompID is missing or wrong");
       return false;
     }
-    if (type == SequenceReset && !Fields.isYes(message, GapFillFlag)) {
+    if (isInResetMode) {
       reset(session, message);
       return false;
     }
@@ -116,7 +138,8 @@ final class SessionRules {
       }
       case Logout -> logout(session, "until next time");
       case ResendRequest -> checkRange(message);
-      case Heartbeat, Reject, Logon -> {
+      case Heartbeat -> onHeartbeat(session, message.valueOf(TestReqID));
+      case Reject, Logon -> {
         // These messages need no response.
       }
       default -> {
@@ -171,12 +194,15 @@ final class SessionRules {
     output.send(session);
   }
 
-  private static String tooLow(FixSession session, long sequence) {
+  static String tooLow(FixSession session, long sequence) {
     return "MsgSeqNum too low, expecting " + session.next + " but received " + sequence;
   }
 
   /** Publishes a Logout. The gateway closes the connection after sending it. */
   long logout(FixSession session, String text) {
+    if (hasResets) {
+      session.isLoggedOn = false;
+    }
     output.begin(Logout);
     output.text(text);
     return output.send(session);
@@ -188,22 +214,34 @@ final class SessionRules {
   }
 
   void testRequest(FixSession session) {
-    output.begin(TestRequest).addField(TestReqID).setString("still there?");
+    boolean isConfirming = hasResets && session.receipts.hasUnconfirmed();
+    output
+        .begin(TestRequest)
+        .addField(TestReqID)
+        .setString(isConfirming ? RECEIPT + session.receipts.lastReport : "still there?");
     output.send(session);
   }
 
-  void reject(FixSession session, FIXMessage message, Refusal refusal) {
-    FIXValue type = message.getMsgType();
-    FIXMessage reject = output.begin(Reject);
-    reject.addField(RefSeqNum).setInt(Fields.integerOrNone(message, MsgSeqNum));
-    if (refusal.tag() != 0) {
-      reject.addField(RefTagID).setInt(refusal.tag());
+  private void onHeartbeat(FixSession session, @Nullable FIXValue id) {
+    if (hasResets && id != null && id.toString().startsWith(RECEIPT)) {
+      confirm(session, id.toString().substring(RECEIPT.length()));
     }
-    if (type != null) {
-      reject.addField(RefMsgType).setString(type);
+  }
+
+  /** Handles the end of a connection. See {@link FixOperation.Kind#CLOSED} for the text. */
+  void onClosed(FixSession session, String text) {
+    session.isLoggedOn = false;
+    // FIX engines accept a Logout after a gap, so it confirms only what this connection has sent.
+    if (hasResets
+        && (session.connection == session.numbering.logon()
+            || session.connection < session.receipts.firstUnconfirmed)) {
+      confirm(session, text);
     }
-    reject.addField(SessionRejectReason).setInt(refusal.reason());
-    output.text(refusal.getMessage());
-    output.send(session);
+  }
+
+  private static void confirm(FixSession session, String number) {
+    if (NUMBER.matcher(number).matches()) {
+      session.receipts.confirm(Long.parseLong(number));
+    }
   }
 }

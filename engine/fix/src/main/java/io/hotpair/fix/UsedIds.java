@@ -40,8 +40,18 @@ final class UsedIds {
   /** Sets the end of this and all later trading days, in seconds after midnight UTC. */
   void endDaysAt(long secondOfDay, long nowNs) {
     at(nowNs);
-    long sinceEndNs = Math.floorMod(nowNs - TimeUnit.SECONDS.toNanos(secondOfDay), DAY_NS);
-    dayEndNs = nowNs - sinceEndNs + DAY_NS;
+    dayEndNs = dayStartNs(secondOfDay, nowNs) + DAY_NS;
+  }
+
+  /**
+   * Returns the start of the current trading day, if days end at this second after midnight UTC.
+   */
+  static long dayStartNs(long secondOfDay, long nowNs) {
+    return nowNs - Math.floorMod(nowNs - TimeUnit.SECONDS.toNanos(secondOfDay), DAY_NS);
+  }
+
+  long dayStartNs() {
+    return dayEndNs - DAY_NS;
   }
 
   void put(String id, FixOrder order) {

@@ -56,6 +56,7 @@ class ArrivalsTest {
             "35=D|34=5|43=Y|",
             "35=D|34=6|",
             "35=D|34=7|",
+            "35=D|34=6|43=Y|",
             "35=D|34=8|"),
         offered);
   }
@@ -124,6 +125,18 @@ class ArrivalsTest {
     take("35=4|34=80|36=20|");
     take("35=D|34=20|");
     take("35=D|34=20|43=Y|");
-    assertEquals(List.of("35=4|34=80|36=20|", "35=D|34=20|"), offered);
+    assertEquals(List.of("35=4|34=80|36=20|", "35=D|34=20|", "35=D|34=20|43=Y|"), offered);
+  }
+
+  @Test
+  void shouldHaveALogoutAfterAGapAnsweredOnce() {
+    arrivals.begin(2, false, 0);
+    take("35=5|34=3|");
+    assertFalse(arrivals.isLogoutUnanswered(0));
+    assertTrue(arrivals.isLogoutUnanswered(TimeUnit.SECONDS.toNanos(2)));
+    take("35=D|34=2|43=Y|");
+    takeEarly();
+    assertTrue(arrivals.hasLoggedOut());
+    assertFalse(arrivals.isLogoutUnanswered(TimeUnit.SECONDS.toNanos(2)));
   }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import quickfix.Application;
 import quickfix.ConfigError;
 import quickfix.DefaultMessageFactory;
@@ -19,6 +20,7 @@ import quickfix.SessionID;
 import quickfix.SessionNotFound;
 import quickfix.SessionSettings;
 import quickfix.SocketInitiator;
+import quickfix.SystemTime;
 import quickfix.field.ClOrdID;
 import quickfix.field.ExecID;
 import quickfix.field.ExecType;
@@ -28,6 +30,7 @@ import quickfix.field.NewPassword;
 import quickfix.field.OrdType;
 import quickfix.field.OrderQty;
 import quickfix.field.Password;
+import quickfix.field.PossResend;
 import quickfix.field.Price;
 import quickfix.field.Side;
 import quickfix.field.Symbol;
@@ -52,6 +55,11 @@ final class Counterparty implements Application, AutoCloseable {
   /** The unexpected events: resets, rejects and logouts. */
   final List<String> surprises = new ArrayList<>();
 
+  /** The reports that were ignored, because they give a status or are repeated with PossResend. */
+  final AtomicInteger repeats = new AtomicInteger();
+
+  final AtomicInteger logons = new AtomicInteger();
+
   private final String password;
   private final SessionID session;
   private final Initiator initiator;
@@ -64,6 +72,13 @@ final class Counterparty implements Application, AutoCloseable {
     this(compId, port, store, heartbeatSeconds, null, null);
   }
 
+  /** Creates a counterparty with further QuickFIX/J settings, each as KEY=VALUE. */
+  static Counterparty with(String compId, int port, Path directory, String... settings)
+      throws ConfigError {
+    return new Counterparty(
+        compId, port, directory.resolve(compId), LONG_HEARTBEAT_S, null, null, settings);
+  }
+
   /** Creates a counterparty that trusts the gateway's certificate and sends a password. */
   static Counterparty encrypted(
       String compId, int port, Path directory, Path certificate, String password)
@@ -73,7 +88,13 @@ final class Counterparty implements Application, AutoCloseable {
   }
 
   private Counterparty(
-      String compId, int port, Path store, int heartbeatSeconds, Path certificate, String password)
+      String compId,
+      int port,
+      Path store,
+      int heartbeatSeconds,
+      Path certificate,
+      String password,
+      String... more)
       throws ConfigError {
     this.password = password;
     session = new SessionID("FIX.4.4", compId, "HOTPAIR");
@@ -88,6 +109,10 @@ final class Counterparty implements Application, AutoCloseable {
     settings.setString("DataDictionary", "FIX44.xml");
     settings.setString("FileStorePath", store.toString());
     settings.setString(session, "BeginString", "FIX.4.4");
+    for (String setting : more) {
+      String[] parts = setting.split("=", 2);
+      settings.setString(parts[0], parts[1]);
+    }
     if (certificate != null) {
       settings.setString("SocketUseSSL", "Y");
       settings.setString("SocketTrustStore", certificate.toString());
@@ -109,16 +134,24 @@ final class Counterparty implements Application, AutoCloseable {
 
   /** Sends an order. While there is no connection, the order waits in the store. */
   void order(int id, boolean isBuy) throws SessionNotFound {
+    send(limitOrder(id, isBuy, 10.25));
+  }
+
+  void send(Message message) throws SessionNotFound {
+    Session.sendToTarget(message, session);
+  }
+
+  static NewOrderSingle limitOrder(int id, boolean isBuy, double price) {
     NewOrderSingle order =
         new NewOrderSingle(
             new ClOrdID(Integer.toString(id)),
             new Side(isBuy ? Side.BUY : Side.SELL),
-            new TransactTime(),
+            new TransactTime(SystemTime.getLocalDateTime()),
             new OrdType(OrdType.LIMIT));
     order.set(new Symbol("1"));
     order.set(new OrderQty(1));
-    order.set(new Price(10.25));
-    Session.sendToTarget(order, session);
+    order.set(new Price(price));
+    return order;
   }
 
   void changePassword(String from, String to) throws SessionNotFound {
@@ -143,6 +176,13 @@ final class Counterparty implements Application, AutoCloseable {
   public void fromApp(Message message, SessionID from) throws FieldNotFound {
     if (!message.getHeader().getString(MsgType.FIELD).equals(MsgType.EXECUTION_REPORT)) {
       surprise(message);
+      return;
+    }
+    boolean isFlaggedRepeat =
+        message.getHeader().isSetField(PossResend.FIELD)
+            && executions.containsKey(message.getInt(ExecID.FIELD));
+    if (isFlaggedRepeat || message.getChar(ExecType.FIELD) == ExecType.ORDER_STATUS) {
+      repeats.incrementAndGet();
       return;
     }
     executions.merge(message.getInt(ExecID.FIELD), 1, Integer::sum);
@@ -190,7 +230,9 @@ final class Counterparty implements Application, AutoCloseable {
   public void onCreate(SessionID created) {}
 
   @Override
-  public void onLogon(SessionID loggedOn) {}
+  public void onLogon(SessionID loggedOn) {
+    logons.incrementAndGet();
+  }
 
   @Override
   public void onLogout(SessionID loggedOut) {}

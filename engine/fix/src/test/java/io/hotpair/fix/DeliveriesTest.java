@@ -1,6 +1,8 @@
 package io.hotpair.fix;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.hotpair.engine.client.Output;
 import java.io.ByteArrayOutputStream;
@@ -20,10 +22,11 @@ class DeliveriesTest {
 
   private final FixSender sender = new FixSender("HOTPAIR", "ALICE");
   private final List<String> texts = new ArrayList<>();
-  private long at;
+  private final List<String> notices = new ArrayList<>();
+  private long expired;
   private int followed;
 
-  private record Said(long number, DirectBuffer buffer) implements Output {
+  record Said(long number, DirectBuffer buffer) implements Output {
     static Said of(long number, String text) {
       byte[] bytes = text.replace('|', '\1').getBytes(StandardCharsets.US_ASCII);
       return new Said(number, new UnsafeBuffer(bytes));
@@ -78,17 +81,29 @@ class DeliveriesTest {
 
   /** Simulates the subscriber, which reads from each requested position up to the last output. */
   private void follow(Deliveries deliveries) {
-    for (long next = deliveries.next(at); next < texts.size(); next = deliveries.next(at)) {
-      at = next + 1;
+    for (long next = deliveries.next();
+        next < texts.size() && deliveries.stopped() == null;
+        next = deliveries.next()) {
       followed++;
-      deliveries.onOutput(Said.of(at, texts.get((int) next)));
+      if (next < expired) {
+        deliveries.onGone(next + 1, expired);
+      } else {
+        deliveries.onOutput(Said.of(next + 1, texts.get((int) next)));
+      }
     }
+  }
+
+  private Deliveries connect(long connection, SessionHistory history) {
+    return new Deliveries(sender, new LogonAnswer(9, connection, 1, "", history), notices::add);
+  }
+
+  private List<String> sentBriefly() throws IOException {
+    return sent().stream().map(text -> FixText.select(text, 35, 34, 97, 36, 37)).toList();
   }
 
   @Test
   void shouldSendEachMessageWithTheTimeOfSending() throws IOException {
-    Deliveries deliveries = new Deliveries(sender, 6);
-    at = 5;
+    Deliveries deliveries = connect(6, SessionHistory.UNKNOWN);
     texts.addAll(List.of("", "", "", "", "", "35=A|108=30|", "35=8|37=1|"));
     follow(deliveries);
     String header = "|49=HOTPAIR|56=ALICE|34=";
@@ -100,8 +115,7 @@ class DeliveriesTest {
 
   @Test
   void shouldResendRequestedMessagesAndGapFillSessionMessages() throws IOException {
-    Deliveries deliveries = new Deliveries(sender, 6);
-    at = 5;
+    Deliveries deliveries = connect(6, SessionHistory.UNKNOWN);
     texts.addAll(List.of("35=A|", "35=0|", "35=2|", "35=8|37=0|", "35=3|", "35=A|", "35=8|37=1|"));
     follow(deliveries);
     sent();
@@ -122,7 +136,7 @@ class DeliveriesTest {
 
   @Test
   void shouldServeEachRequestAndReadNoMoreForIt() throws IOException {
-    Deliveries deliveries = new Deliveries(sender, 1);
+    Deliveries deliveries = connect(1, SessionHistory.UNKNOWN);
     for (int number = 1; number <= 1000; number++) {
       texts.add("35=8|37=" + number + "|");
     }
@@ -145,7 +159,7 @@ class DeliveriesTest {
   void shouldNotSendAnOrigSendingTimeInTheFuture() throws IOException {
     long originalTimeMs = System.currentTimeMillis() + TimeUnit.DAYS.toMillis(400);
     UnsafeBuffer text = new UnsafeBuffer("35=8\00137=1\1".getBytes(StandardCharsets.US_ASCII));
-    sender.resend(3, originalTimeMs, text, 0, text.capacity());
+    sender.resend(3, false, originalTimeMs, text, 0, text.capacity());
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     sender.flush(Channels.newChannel(bytes));
     String[] fields = bytes.toString(StandardCharsets.US_ASCII).split("\1");
@@ -156,10 +170,66 @@ class DeliveriesTest {
 
   @Test
   void shouldStopWhenTheCounterpartyHasLoggedOnAgain() throws IOException {
-    Deliveries deliveries = new Deliveries(sender, 1);
+    Deliveries deliveries = connect(1, SessionHistory.UNKNOWN);
     texts.addAll(List.of("35=A|", "35=A|", "35=8|37=1|"));
     follow(deliveries);
     assertEquals(List.of("35=A|49=HOTPAIR|56=ALICE|34=1|"), sent());
     assertEquals("it has logged on again", deliveries.stopped());
+  }
+
+  @Test
+  void shouldSendNothingAfterALogout() throws IOException {
+    Deliveries deliveries = connect(1, SessionHistory.UNKNOWN);
+    deliveries.onOutput(Said.of(1, "35=5|"));
+    deliveries.onOutput(Said.of(2, "35=8|37=1|"));
+    assertEquals(List.of("35=5|34=1"), sentBriefly());
+  }
+
+  @Test
+  void shouldCarryReportsOverAResetAndNameTheExpiredOnes() throws IOException {
+    texts.addAll(
+        List.of(
+            "35=A|",
+            "35=8|37=old|",
+            "35=8|37=sent|",
+            "35=3|",
+            "35=5|",
+            "35=8|37=night|",
+            "35=5|",
+            "35=A|",
+            "35=8|37=new|"));
+    expired = 2;
+    follow(connect(8, new SessionHistory(new Numbering(8, 2, 5, 4), 0, 2, 6, 0)));
+    assertEquals(
+        List.of(
+            "35=A|34=1",
+            "35=4|34=2|36=3",
+            "35=8|34=3|97=Y|37=sent",
+            "35=4|34=4|36=6",
+            "35=8|34=6|37=night",
+            "35=8|34=7|37=new"),
+        sentBriefly());
+    assertContains(
+        notices.toString(),
+        "FIX_REPORTS_EXPIRED: ALICE may have missed reports. Outputs 2 to 2 of owner 9");
+  }
+
+  @Test
+  void shouldFillTheGapOfAWeekendOnlyIfItHeldNoReport() throws IOException {
+    texts.addAll(List.of("35=A|", "35=8|37=friday|", "35=0|", "35=5|", "35=8|37=sunday|", "35=A|"));
+    expired = 4;
+    Deliveries deliveries = connect(6, new SessionHistory(Numbering.NEVER_RESET, 2, 5, 5, 0));
+    follow(deliveries);
+    deliveries.again(3, 0);
+    follow(deliveries);
+    assertEquals(
+        List.of("35=A|34=6", "35=4|34=3|36=5", "35=8|34=5|37=sunday", "35=4|34=6|36=7"),
+        sentBriefly());
+    assertNull(deliveries.gone());
+
+    deliveries.again(2, 0);
+    follow(deliveries);
+    assertEquals(List.of(), sent());
+    assertEquals("messages 2 to 4 are no longer kept; continue at 5", deliveries.gone());
   }
 }

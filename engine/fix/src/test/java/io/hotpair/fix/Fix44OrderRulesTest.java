@@ -82,10 +82,10 @@ class Fix44OrderRulesTest {
   @Test
   void shouldRememberTheClOrdIdsOfRequestsToo() {
     states(alice, 'D', order("a", 1, 10));
-    states(alice, 'G', "11=b|41=a|38=20|44=9|60=x|");
+    states(alice, 'G', "11=b|41=a|55=5|54=1|40=2|38=20|44=9|60=x|");
     assertEquals(
         List.of("11=b|150=I|39=0|38=20|14=0|151=20"),
-        states(alice, 'G', "97=Y|11=b|41=a|38=20|44=9|60=x|"));
+        states(alice, 'G', "97=Y|11=b|41=a|55=5|54=1|40=2|38=20|44=9|60=x|"));
     assertEquals(
         List.of("11=b|41=b|39=0|434=1|102=6"),
         say(alice, 'F', "11=b|41=b|60=x|", 11, 41, 39, 434, 102));
@@ -146,12 +146,12 @@ class Fix44OrderRulesTest {
     states(bob, 'D', order("second", 1, 10));
     assertEquals(
         List.of("11=less|150=5|39=0|38=8|14=0|151=8"),
-        states(alice, 'G', "11=less|41=first|38=8|44=10|60=x|"));
-    states(alice, 'G', "11=same|41=less|38=8|44=10|60=x|");
+        states(alice, 'G', "11=less|41=first|55=5|54=1|40=2|38=8|44=10|60=x|"));
+    states(alice, 'G', "11=same|41=less|55=5|54=1|40=2|38=8|44=10|60=x|");
     assertEquals(
         List.of("11=s|150=0", "11=s|150=F", "11=same|150=F"),
         say(bob, 'D', order("s", 2, 3), 11, 150));
-    states(alice, 'G', "11=more|41=same|38=9|44=10|60=x|");
+    states(alice, 'G', "11=more|41=same|55=5|54=1|40=2|38=9|44=10|60=x|");
     assertEquals(
         List.of("11=t|150=0", "11=t|150=F", "11=second|150=F"),
         say(bob, 'D', order("t", 2, 1), 11, 150));
@@ -163,14 +163,16 @@ class Fix44OrderRulesTest {
     String terms = "11=b|41=a|38=10|44=10|60=x|";
     assertEquals(
         List.of("434=2|102=99|58=Side is 1, and cannot change"),
-        say(alice, 'G', "54=2|" + terms, 434, 102, 58));
+        say(alice, 'G', "54=2|55=5|40=2|" + terms, 434, 102, 58));
     assertEquals(
         List.of("434=2|102=99|58=Symbol is 5, and cannot change"),
-        say(alice, 'G', "54=1|55=77|" + terms, 434, 102, 58));
+        say(alice, 'G', "54=1|55=77|40=2|" + terms, 434, 102, 58));
     assertEquals(
         List.of("434=1|102=99|58=Side is 1, and cannot change"),
         say(alice, 'F', "54=2|11=b|41=a|60=x|", 434, 102, 58));
-    assertEquals(List.of("58=TimeInForce must be 0 or 1"), say(alice, 'G', "59=4|" + terms, 58));
+    assertEquals(
+        List.of("58=TimeInForce must be 0 or 1"),
+        say(alice, 'G', "54=1|55=5|40=2|59=4|" + terms, 58));
     assertEquals(List.of("150=5"), say(alice, 'G', "54=1|55=5|40=2|59=1|" + terms, 150));
   }
 
@@ -188,7 +190,7 @@ class Fix44OrderRulesTest {
     assertEquals(List.of("150=0"), say(alice, 'D', order("a", 1, 10), 150), "the id is free");
     assertEquals(
         List.of("434=2|102=99|58=MinQty (110) is not supported"),
-        say(alice, 'G', "110=1|11=b|41=a|38=10|44=9|60=x|", 434, 102, 58));
+        say(alice, 'G', "110=1|11=b|41=a|55=5|54=1|40=2|38=10|44=9|60=x|", 434, 102, 58));
   }
 
   @Test

@@ -10,6 +10,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -71,6 +72,7 @@ class FixGatewayIT {
           () -> alice.executions.size() == executions && audit.executions.size() == executions);
       for (Counterparty one : List.of(alice, audit)) {
         assertEquals(List.of(), one.surprises);
+        assertEquals(0, one.repeats.get());
         assertTrue(one.executions.values().stream().allMatch(count -> count == 1));
         assertEquals(ORDERS, one.orders.size());
         assertTrue(one.orders.values().stream().allMatch("0F"::equals), "new, then filled");
@@ -82,7 +84,8 @@ class FixGatewayIT {
   private static Socket connect(String compId, String fields) throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), pair.port);
     socket.setSoTimeout((int) WAIT.timeout().toMillis());
-    String logon = "35=A|49=" + compId + "|56=HOTPAIR|52=x|98=0|" + fields;
+    String logon =
+        "35=A|49=" + compId + "|56=HOTPAIR|52=" + FixText.time(Instant.now()) + "|98=0|" + fields;
     socket.getOutputStream().write(FixText.framed(logon));
     return socket;
   }
@@ -120,9 +123,9 @@ class FixGatewayIT {
   void shouldKeepAConnectionWhenASecondLogonIsRefused() throws Exception {
     try (Counterparty bob = new Counterparty("BOB", pair.port, directory.resolve("bob"))) {
       WAIT.until("he is logged on", bob::isLoggedOn);
-      String reset = logOn("34=1|108=30|141=Y|");
+      String reset = logOn("34=2|108=30|141=Y|");
       assertTrue(reset.contains("|35=5|"), reset);
-      assertTrue(reset.contains("|58=ResetSeqNumFlag: numbers go on here"), reset);
+      assertTrue(reset.contains("|58=MsgSeqNum must be 1 with ResetSeqNumFlag"), reset);
       String low = logOn("34=1|108=30|");
       assertTrue(low.contains("|58=MsgSeqNum too low, expecting "), low);
       bob.order(1, true);

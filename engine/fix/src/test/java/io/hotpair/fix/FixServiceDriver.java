@@ -12,6 +12,7 @@ import io.hotpair.journal.record.RecordLayout;
 import io.hotpair.journal.sbe.OutputEncoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,6 +34,10 @@ final class FixServiceDriver implements AnswerOutput {
   private LogonAnswer answer;
   private long sequence;
   private long startNs;
+  private int version;
+
+  /** What the gateway sends with a Logon. Null stands for a gateway that cannot reset. */
+  SessionPolicy policy;
 
   /** Creates a service at its latest version, with an open client session. */
   static FixServiceDriver ready() {
@@ -42,7 +47,7 @@ final class FixServiceDriver implements AnswerOutput {
   /** Creates a service at the given version, with an open client session. */
   static FixServiceDriver ready(int rules) {
     FixServiceDriver served = new FixServiceDriver();
-    served.state.onRules(new RuleVersions(ReplicatedState.RULES, rules));
+    served.activate(rules);
     served.state.onSessionOpen(1, 0, "", 0);
     return served;
   }
@@ -55,8 +60,37 @@ final class FixServiceDriver implements AnswerOutput {
   /** Logs a counterparty on with the given body fields. */
   LogonAnswer logOn(String compId, Kind kind, long number, String rest) {
     answer = null;
-    offer(kind, 0, DAY_END_S, "35=A|49=" + compId + "|34=" + number + "|52=x|" + rest);
+    offer(
+        kind,
+        policy == null ? 0 : policy.encode(),
+        DAY_END_S,
+        "35=A|49=" + compId + "|34=" + number + "|52=x|" + rest);
     return answer;
+  }
+
+  void activate(int rules) {
+    version = rules;
+    state.onRules(new RuleVersions(ReplicatedState.RULES, rules));
+  }
+
+  /** Returns the answer to the last operation, or null if it was not a Logon. */
+  LogonAnswer answer() {
+    return answer;
+  }
+
+  /** Returns the replicated time plus some seconds, as a UTCTimestamp. */
+  String time(long plusSeconds) {
+    return FixText.time(Instant.ofEpochSecond(plusSeconds, startNs + sequence * 1_000_000));
+  }
+
+  /** Fires the next timer, and returns false if none is due. */
+  boolean fireTimer() {
+    long nowNs = startNs + sequence * 1_000_000;
+    List<Long> due = new ArrayList<>();
+    state.timers().pollDue(nowNs, (id, deadlineNs) -> due.add(id), 1);
+    state.at(1, sequence, nowNs);
+    due.forEach(id -> state.onTimer(id, nowNs));
+    return !due.isEmpty();
   }
 
   /** Advances replicated time. */
@@ -80,8 +114,11 @@ final class FixServiceDriver implements AnswerOutput {
     return known(session).next;
   }
 
+  /** A time of x stands for the current time. Service versions before 5 read no times. */
   void offer(Kind kind, long owner, long connection, String text) {
-    byte[] bytes = text.replace('|', '\1').getBytes(StandardCharsets.ISO_8859_1);
+    String timed =
+        version < 5 ? text : text.replaceAll("\\b(52|60|122)=x\\|", "$1=" + time(0) + "|");
+    byte[] bytes = timed.replace('|', '\1').getBytes(StandardCharsets.ISO_8859_1);
     UnsafeBuffer operation = new UnsafeBuffer(new byte[FixOperation.TEXT + bytes.length]);
     FixOperation.begin(operation, kind, owner, connection);
     operation.putBytes(FixOperation.TEXT, bytes);
@@ -137,6 +174,8 @@ final class FixServiceDriver implements AnswerOutput {
         });
     restored.sequence = sequence;
     restored.startNs = startNs;
+    restored.version = version;
+    restored.policy = policy;
     return restored;
   }
 

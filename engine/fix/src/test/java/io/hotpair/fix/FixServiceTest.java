@@ -105,10 +105,10 @@ class FixServiceTest {
     served.take();
     alice('D', 3, sell("a2", 1));
     assertEquals(List.of("0 2 35=2|7=2|16=0|"), served.take());
-    alice('D', 2, "43=Y|" + sell("a1", 1));
-    alice('D', 3, "43=Y|" + sell("a2", 1));
+    alice('D', 2, "43=Y|122=x|" + sell("a1", 1));
+    alice('D', 3, "43=Y|122=x|" + sell("a2", 1));
     assertEquals(2, served.take().size());
-    alice('D', 3, "43=Y|" + sell("a2", 1));
+    alice('D', 3, "43=Y|122=x|" + sell("a2", 1));
     assertEquals(List.of(), served.take());
     alice('4', 4, "123=Y|36=9|");
     alice('1', 9, "112=ping|");
@@ -131,7 +131,7 @@ class FixServiceTest {
     alice('D', 2, sell("a1", 10));
     alice('D', 3, buy("a2", 4));
     served.take();
-    alice('G', 4, "11=a3|41=a1|38=4|44=11|60=x|");
+    alice('G', 4, "11=a3|41=a1|55=5|54=2|40=2|38=4|44=11|60=x|");
     assertEquals(
         List.of(
             "0 6 35=9|37="
@@ -139,7 +139,7 @@ class FixServiceTest {
                 + "|11=a3|41=a1|39=1|434=2|102=99|"
                 + "58=OrderQty must be above CumQty, which is 4|"),
         served.take());
-    alice('G', 5, "11=a3|41=a1|38=6|44=11|60=x|");
+    alice('G', 5, "11=a3|41=a1|55=5|54=2|40=2|38=6|44=11|60=x|");
     assertEquals(
         List.of(
             "0 7 35=8|37="
@@ -241,12 +241,19 @@ class FixServiceTest {
     long seed = Long.getLong("hotpair.test.seed", 1);
     SplittableRandom random = new SplittableRandom(seed);
     String[] rests = {
-      sell("#", 10), buy("#", 3), "11=c#|41=~|60=x|", "11=d#|41=~|38=5|44=11|60=x|", "123=Y|36=5|"
+      sell("#", 10),
+      buy("#", 3),
+      "11=c#|41=~|60=x|",
+      "11=d#|41=~|55=5|54=2|40=2|38=5|44=11|60=x|",
+      "123=Y|36=5|"
     };
     int live = 0;
     for (int i = 0; i < 100_000; i++) {
+      if (!served.known(alice).isLoggedOn) {
+        served.logOn("ALICE", Kind.LOGON, served.next(alice));
+      }
       char type = "DDDFG14025A".charAt(random.nextInt(11));
-      String header = "35=" + type + "|49=ALICE|34=" + served.next(alice) + "|52=x|";
+      String header = "35=" + type + "|49=ALICE|56=HOTPAIR|34=" + served.next(alice) + "|52=x|";
       String rest = rests[random.nextInt(rests.length)].replace("#", Integer.toString(i));
       String former = Integer.toString(i - random.nextInt(9));
       StringBuilder text = new StringBuilder(header + rest.replace("~", former));
@@ -254,7 +261,7 @@ class FixServiceTest {
         text.setCharAt(random.nextInt(text.length()), (char) random.nextInt(256));
       }
       Kind kind = random.nextInt(50) == 0 ? Kind.TOO_LONG : Kind.MESSAGE;
-      served.offer(kind, alice.owner(), alice.connection(), text.toString());
+      served.offer(kind, alice.owner(), served.known(alice).connection, text.toString());
       live += served.take().stream().anyMatch(said -> said.contains("|150=0|")) ? 1 : 0;
     }
     assertTrue(live > 1000, "only " + live + " orders were taken");

@@ -1,6 +1,14 @@
 package io.hotpair.fix;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -29,5 +37,25 @@ final class FixText {
   static String filtered(String body) {
     MessageFilter filter = new MessageFilter();
     return text(filter.result(), filter.filter(bytes(body), 0, body.length()));
+  }
+
+  static String time(Instant instant) {
+    return DateTimeFormatter.ofPattern("yyyyMMdd-HH:mm:ss.SSS", Locale.ROOT)
+        .withZone(ZoneOffset.UTC)
+        .format(instant);
+  }
+
+  /** Returns the first value of a tag in a message, or null. */
+  static String value(String message, int tag) {
+    Matcher field = Pattern.compile("(?:^|[| ])" + tag + "=([^|]*)").matcher(message);
+    return field.find() ? field.group(1) : null;
+  }
+
+  /** Reduces a message to the given fields. */
+  static String select(String message, int... tags) {
+    return Arrays.stream(tags)
+        .filter(tag -> value(message, tag) != null)
+        .mapToObj(tag -> tag + "=" + value(message, tag))
+        .collect(Collectors.joining("|"));
   }
 }

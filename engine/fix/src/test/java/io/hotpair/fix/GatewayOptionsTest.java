@@ -1,5 +1,6 @@
 package io.hotpair.fix;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -10,7 +11,13 @@ import org.junit.jupiter.api.Test;
 
 class GatewayOptionsTest {
   private static final Set<String> PROPERTIES =
-      Set.of("fix.sessions", "fix.drop.copies", "fix.port", "fix.day.end");
+      Set.of(
+          "fix.sessions",
+          "fix.drop.copies",
+          "fix.port",
+          "fix.day.end",
+          "fix.daily.resets",
+          "fix.day.orders.expire");
 
   @AfterEach
   void clear() {
@@ -29,11 +36,14 @@ class GatewayOptionsTest {
     System.setProperty("fix.sessions", "ALICE, BOB ,CAROL,");
     System.setProperty("fix.drop.copies", " AUDIT");
     System.setProperty("fix.day.end", "22:30");
+    System.setProperty("fix.daily.resets", "BOB, AUDIT");
+    System.setProperty("fix.day.orders.expire", "true");
     GatewayOptions options = GatewayOptions.ofSystemProperties();
     assertEquals(Set.of("ALICE", "BOB", "CAROL"), options.sessions());
     assertEquals(Set.of("AUDIT"), options.dropCopies());
     assertEquals(LocalTime.of(22, 30), options.dayEnd());
     assertEquals(9880, options.port());
+    assertEquals(new SessionOptions(Set.of("BOB", "AUDIT"), true, 120), options.sessionOptions());
   }
 
   @Test
@@ -46,5 +56,9 @@ class GatewayOptionsTest {
     assertEquals(
         "fix.day.end is 10pm: it must be a time in UTC, such as 22:00",
         refusal("fix.day.end", "10pm"));
+    assertContains(refusal("fix.daily.resets", "ALLICE"), "names ALLICE: add it to fix.sessions");
+    assertContains(refusal("fix.day.orders.expire", "Y"), "it must be true or false");
+    assertContains(refusal("fix.sending.time.tolerance.s", "2m"), "seconds from 0 to 86400");
+    assertContains(refusal("fix.sending.time.tolerance.s", "86401"), "seconds from 0 to 86400");
   }
 }

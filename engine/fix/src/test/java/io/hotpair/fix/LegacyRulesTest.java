@@ -7,11 +7,12 @@ import io.hotpair.engine.orderbook.OrderCommands;
 import io.hotpair.fix.FixOperation.Kind;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Checks that service version 2 still produces identical bytes, so that old journals replay
- * correctly.
+ * Checks that the released service versions still produce identical bytes, so that old journals
+ * replay correctly.
  */
 class LegacyRulesTest {
   private static final String[] ORDERS = {
@@ -32,7 +33,7 @@ class LegacyRulesTest {
     "7=1|16=0|", "16=0|", "36=2|", "36=%d|", "123=Y|36=%d|", "112=ping|", ""
   };
 
-  private FixServiceDriver served = FixServiceDriver.ready(2);
+  private FixServiceDriver served;
   private final Random random = new Random(46);
   private final UnsafeBuffer command = new UnsafeBuffer(new byte[OrderCommands.MAX_LENGTH]);
   private final OrderCommands commands = new OrderCommands();
@@ -71,8 +72,10 @@ class LegacyRulesTest {
             : commands.reduceOrder(command, 0, id, 1 + random.nextInt(5)));
   }
 
-  @Test
-  void shouldProduceTheSameBytesAsVersion2() {
+  @ParameterizedTest
+  @CsvSource({"2, -1360438", "3, -377152678", "4, -377152678"})
+  void shouldProduceTheSameBytesAsTheRelease(int version, int releasedHash) {
+    served = FixServiceDriver.ready(version);
     LogonAnswer[] sessions = {
       served.logOn("ALICE", Kind.LOGON, 1), served.logOn("AUDIT", Kind.DROP_COPY_LOGON, 1)
     };
@@ -110,6 +113,6 @@ class LegacyRulesTest {
       }
     }
     assertTrue(count > 10_000, "only " + count + " messages");
-    assertEquals(-1_360_438, hash);
+    assertEquals(releasedHash, hash);
   }
 }

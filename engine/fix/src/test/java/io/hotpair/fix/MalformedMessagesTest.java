@@ -82,7 +82,7 @@ class MalformedMessagesTest {
   @Test
   void shouldRespondToRandomMessagesLikeARestoredReplicaAndOnlyToTheirSession() {
     SplittableRandom random = new SplittableRandom(1);
-    for (int version = 3; version <= 4; version++) {
+    for (int version = 3; version <= 5; version++) {
       FixServiceDriver served = FixServiceDriver.ready(version);
       LogonAnswer alice = served.logOn("ALICE", Kind.LOGON, 1);
       LogonAnswer bob = served.logOn("BOB", Kind.LOGON, 1);
@@ -91,6 +91,10 @@ class MalformedMessagesTest {
       int trades = 0;
       for (int i = 0; i < 4_000; i++) {
         restored = i % 1_000 == 0 ? served.restored() : restored;
+        if (!served.known(alice).isLoggedOn) {
+          restored.logOn("ALICE", Kind.LOGON, served.next(alice));
+          alice = served.logOn("ALICE", Kind.LOGON, served.next(alice));
+        }
         String body = randomMessage(random, i, served.next(alice));
         send(served, alice, body);
         send(restored, alice, body);
@@ -115,7 +119,13 @@ class MalformedMessagesTest {
     }
     String types = "DDDDDFGG01245Aj";
     fields.add("35=" + types.charAt(random.nextInt(types.length())));
-    fields.add("49=ALICE|34=" + sequence + "|52=x|11=" + id + "|41=" + (id - random.nextInt(9)));
+    fields.add(
+        "49=ALICE|56=HOTPAIR|34="
+            + sequence
+            + "|52=x|11="
+            + id
+            + "|41="
+            + (id - random.nextInt(9)));
     fields.add("55=1|54=" + random.nextInt(1, 3) + "|60=x|38=" + random.nextInt(9) + "|40=2");
     fields.add("44=" + random.nextInt(8, 12) + "|");
     return String.join("|", fields);

@@ -37,13 +37,14 @@ class MessageFilterTest {
   void shouldPassOnNothingFromAMalformedFieldOn() {
     String start = "35=D|" + HEADER;
     for (String field : List.of("0554=a|", " 554=a|", "554a|", "554=a|b|", "49=BOB|", "34=9|")) {
-      assertEquals(start + "0=", filtered(start + field + "11=a|"), field);
+      String reason = field.contains("554") ? "0" : "13";
+      assertEquals(start + "0=" + reason, filtered(start + field + "11=a|"), field);
     }
   }
 
   @Test
   void shouldHaveRoomForTheLongestMalformedMessage() {
     String start = "35=D|58=" + "x".repeat(FixFrames.MAX_BODY_LENGTH - 10) + "|";
-    assertEquals(start + "0=", filtered(start + "|"));
+    assertEquals(start + "0=0", filtered(start + "|"));
   }
 }

@@ -30,6 +30,7 @@ final class PairProcesses implements AutoCloseable {
 
   final int port;
   private final Path directory;
+  private final Class<?> nodeMain;
   private final List<String> gatewayProperties;
 
   private final int portBase = PortSearch.findBase(1).orElseThrow();
@@ -41,6 +42,11 @@ final class PairProcesses implements AutoCloseable {
   private long gatewayPid;
 
   PairProcesses(Path directory, String... gatewayProperties) throws IOException {
+    this(directory, FixNode.class, gatewayProperties);
+  }
+
+  PairProcesses(Path directory, Class<?> nodeMain, String... gatewayProperties) throws IOException {
+    this.nodeMain = nodeMain;
     this.directory = directory;
     processes = new Processes(directory);
     this.gatewayProperties = List.of(gatewayProperties);
@@ -82,7 +88,7 @@ final class PairProcesses implements AutoCloseable {
 
     start(
         nodeName(id),
-        FixNode.class,
+        nodeMain,
         "-Dhotpair.node.id=" + id,
         "-Dhotpair.dir=" + directory.resolve("node-" + id));
   }
@@ -94,7 +100,7 @@ final class PairProcesses implements AutoCloseable {
   private void startGateway() throws IOException {
     List<String> properties = new ArrayList<>(gatewayProperties);
     properties.add("-Dfix.port=" + port);
-    properties.add("-Dfix.sessions=ALICE,BOB,CAROL");
+    properties.add("-Dfix.sessions=ALICE,BOB,CAROL,DAVE");
     properties.add("-Dfix.drop.copies=AUDIT");
     gatewayName = "gateway-" + System.nanoTime();
     gatewayPid = start(gatewayName, FixGateway.class, properties.toArray(String[]::new)).pid();

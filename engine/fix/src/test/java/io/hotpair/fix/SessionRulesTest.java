@@ -21,7 +21,7 @@ class SessionRulesTest {
   void shouldNotAffectTheCurrentConnectionWhenALogonIsRefused() {
     served.take();
     assertEquals(
-        refused("ResetSeqNumFlag: numbers go on here, the next one is 2"),
+        refused("this gateway cannot reset sequence numbers: use an upgraded gateway"),
         served.logOn("ALICE", Kind.LOGON, 2, "98=0|108=30|141=Y|"));
     assertEquals(
         refused("HeartBtInt must be 0 or more, in seconds"),

@@ -18,6 +18,7 @@ final class MatchingEngine {
   private final Matcher matcher;
   private final int maxSymbols;
   private long sessionId;
+  private boolean isAllHalted;
 
   MatchingEngine(Book book, ReportWriter report, BookOutputs outputs) {
     this.book = book;
@@ -31,6 +32,11 @@ final class MatchingEngine {
 
   Book book() {
     return book;
+  }
+
+  /** Sets whether the next operation finds every symbol halted. This is not part of the state. */
+  void haltAll(boolean value) {
+    isAllHalted = value;
   }
 
   /** Sets the session that offered the next operation. */
@@ -225,7 +231,8 @@ final class MatchingEngine {
       return RejectReason.BAD_QUANTITY;
     }
     SymbolBook symbol = book.symbolOrNull(symbolId);
-    return symbol != null && symbol.halted() ? RejectReason.SYMBOL_HALTED : RejectReason.NONE;
+    boolean isHalted = isAllHalted || (symbol != null && symbol.halted());
+    return isHalted ? RejectReason.SYMBOL_HALTED : RejectReason.NONE;
   }
 
   private RejectReason checkType(

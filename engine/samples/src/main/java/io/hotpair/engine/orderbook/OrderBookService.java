@@ -105,6 +105,19 @@ public final class OrderBookService implements ReplicatedService {
     return dispatch(templateId, buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH);
   }
 
+  /**
+   * Applies an operation like {@link #onOperation}, but rejects an order or a replace as if its
+   * symbol were halted. This is for a service that wraps the book.
+   */
+  public int onOperationWithoutTrading(Operation operation, MutableDirectBuffer answer) {
+    engine.haltAll(true);
+    try {
+      return onOperation(operation, answer);
+    } finally {
+      engine.haltAll(false);
+    }
+  }
+
   private int dispatch(int templateId, DirectBuffer buffer, int offset) {
     switch (templateId) {
       case NewOrderDecoder.TEMPLATE_ID:

@@ -1,0 +1,47 @@
+package io.hotpair.fix;
+
+import java.util.Optional;
+
+/** The gateway's log lines that need an operator. Each starts with a code that never changes. */
+final class FixNotices {
+  private FixNotices() {}
+
+  static String reportsExpired(String compId, long owner, long from, long to) {
+    return "FIX_REPORTS_EXPIRED: "
+        + compId
+        + " may have missed reports. Outputs "
+        + from
+        + " to "
+        + to
+        + " of owner "
+        + owner
+        + " are no longer in the output log. Reconcile its executions with a drop copy or the"
+        + " journal, and raise hotpair.output.log.hours or hotpair.output.log.bytes.";
+  }
+
+  static Optional<String> ofLogon(LogonRequest logon, SessionPolicy policy, LogonAnswer answer) {
+    if (answer.history().lowLogons() > 0) {
+      return Optional.of(countedUp(logon.compId(), logon.sequence(), answer.history().lowLogons()));
+    }
+    boolean isIgnored = !answer.hasHistory() && (policy.resetsDaily() || policy.dayOrdersExpire());
+    return isIgnored ? Optional.of(optionsIgnored(logon.compId())) : Optional.empty();
+  }
+
+  private static String countedUp(String compId, long sequence, long refusals) {
+    return "FIX_UNEXPECTED_RESET: "
+        + compId
+        + " may have lost orders and received reports twice. It logged on with MsgSeqNum "
+        + sequence
+        + " after "
+        + refusals
+        + " refusals for a lower number. Reconcile its orders. If it restarts its numbers"
+        + " every day, add it to fix.daily.resets.";
+  }
+
+  private static String optionsIgnored(String compId) {
+    return "FIX_NODES_TOO_OLD: "
+        + compId
+        + " has no daily reset and no expiry of orders, because service version 5 is not active."
+        + " Upgrade all nodes, and then have it log on again.";
+  }
+}

@@ -1,0 +1,179 @@
+package io.hotpair.fix;
+
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgSeqNum;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.ResetSeqNumFlag;
+
+import com.paritytrading.philadelphia.FIXMessage;
+import com.paritytrading.philadelphia.FIXValue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Accepts or refuses Logons, and resets sequence numbers (F1). */
+final class LogonRules {
+  /**
+   * A Logon with what its gateway has added.
+   *
+   * @param policy null if the gateway is too old to reset
+   */
+  record Attempt(
+      FIXMessage message,
+      boolean isDropCopy,
+      @Nullable SessionPolicy policy,
+      long dayEndSecond,
+      long nowNs) {}
+
+  private final FixSessions sessions;
+  private final SessionRules rules;
+
+  LogonRules(FixSessions sessions, SessionRules rules) {
+    this.sessions = sessions;
+    this.rules = rules;
+  }
+
+  /** Returns null if the cluster cannot publish outputs yet. */
+  @Nullable LogonAnswer onLogon(FixSession session, Attempt logon) {
+    if (session.connection == 0) {
+      session.logonNs = logon.nowNs; // the counterparty also counts the Logout that refuses it
+    }
+    SessionPolicy policy = logon.policy == null ? session.policy : logon.policy;
+    boolean isRequested = Fields.isYes(logon.message, ResetSeqNumFlag);
+    if (logon.policy == null
+        && (isRequested || policy.resetsDaily() || session.numbering.isReset())) {
+      return refuse(
+          session, logon, "this gateway cannot reset sequence numbers: use an upgraded gateway");
+    }
+    long sentMs;
+    try {
+      sentMs = policy.sendingTimeMs(logon.message, logon.nowNs);
+    } catch (Refusal refusal) {
+      return refuse(session, logon, refusal.getMessage());
+    }
+    String problem = whyInvalid(logon.message, isRequested);
+    if (problem != null) {
+      return refuse(session, logon, problem);
+    }
+    if (isRequested
+        && session.isLoggedOn
+        && policy.toleranceS() > 0
+        && sentMs < session.logonSentMs) {
+      // A stalled gateway must not reset a session that has moved to another gateway.
+      return refuse(session, logon, "a Logon with a later SendingTime has been accepted");
+    }
+    boolean isNewDay = session.logonNs < UsedIds.dayStartNs(logon.dayEndSecond, logon.nowNs);
+    boolean isReset = isRequested || (policy.resetsDaily() && isNewDay);
+    long sequence = Fields.integerOrNone(logon.message, MsgSeqNum);
+    if (!isReset && sequence < session.next) {
+      session.lowLogons++;
+      return refuse(session, logon, SessionRules.tooLow(session, sequence));
+    }
+    session.policy = policy;
+    session.logonSentMs = sentMs;
+    return accept(session, logon, isReset);
+  }
+
+  /** Handles a Logon on an open connection. It must not revive a connection that has ended. */
+  @Nullable LogonAnswer onReset(
+      FixSession session, long connection, FIXMessage message, long nowNs) {
+    if (!session.isLoggedOn || session.connection != connection) {
+      return refuseWithoutOutput(session, "this connection has been logged out");
+    }
+    long dayEndSecond = TimeUnit.NANOSECONDS.toSeconds(session.ids.dayEndNs());
+    return onLogon(
+        session, new Attempt(message, session.isDropCopy, session.policy, dayEndSecond, nowNs));
+  }
+
+  private @Nullable String whyInvalid(FIXMessage message, boolean isResetRequested) {
+    long sequence = Fields.integerOrNone(message, MsgSeqNum);
+    FIXValue flag = message.valueOf(ResetSeqNumFlag);
+    if (sequence < 1) {
+      return "MsgSeqNum must be 1 or more";
+    }
+    if (isResetRequested && sequence != 1) {
+      return "MsgSeqNum must be 1 with ResetSeqNumFlag";
+    }
+    if (flag != null && !isResetRequested && !flag.contentEquals('N')) {
+      return "ResetSeqNumFlag must be Y or N";
+    }
+    return rules.whyUnsupported(message);
+  }
+
+  private @Nullable LogonAnswer accept(FixSession session, Attempt logon, boolean isReset) {
+    if (isReset) {
+      session.next = 1;
+    }
+    long number = rules.logon(session, logon.message);
+    if (number == 0) {
+      return null;
+    }
+    if (isReset) {
+      session.numbering = session.receipts.numberingFrom(number);
+      session.lastRequestMs = Math.min(session.lastRequestMs, session.logonSentMs);
+      session.lastRequestBeforeResetMs = session.lastRequestMs;
+    }
+    if (logon.isDropCopy) {
+      sessions.copies(session);
+      sessions.sortCopies();
+    }
+    long lowLogons = isReset ? 0 : session.lowLogons;
+    session.lowLogons = 0;
+    session.receipts.lastSent = session.receipts.lastReport;
+    session.isLoggedOn = true;
+    session.logonNs = logon.nowNs;
+    session.ids.endDaysAt(logon.dayEndSecond, logon.nowNs);
+    return connect(session, logon, number, lowLogons);
+  }
+
+  private @Nullable LogonAnswer refuse(FixSession session, Attempt logon, String reason) {
+    if (session.isLoggedOn || (logon.policy == null && session.numbering.isReset())) {
+      // An output would end the logged-on connection, or an older gateway would misnumber it.
+      return refuseWithoutOutput(session, reason);
+    }
+    long number = rules.logout(session, reason);
+    return number == 0 ? null : connect(session, logon, number, 0);
+  }
+
+  private static LogonAnswer refuseWithoutOutput(FixSession session, String reason) {
+    return new LogonAnswer(
+        session.owner, session.numbering.messageOf(session.connection), session.next, reason);
+  }
+
+  private static LogonAnswer connect(
+      FixSession session, Attempt logon, long number, long lowLogons) {
+    session.connection = number;
+    Receipts receipts = session.receipts;
+    SessionHistory history =
+        logon.policy == null
+            ? SessionHistory.UNKNOWN
+            : new SessionHistory(
+                session.numbering,
+                receipts.lastConfirmed,
+                receipts.firstUnconfirmed,
+                receipts.lastReport,
+                lowLogons);
+    return new LogonAnswer(session.owner, number, session.next, "", history);
+  }
+
+  /**
+   * Handles a Logon as the service versions before 5 did. Existing journals depend on every detail.
+   */
+  @Nullable LogonAnswer onLogonWithoutResets(FixSession session, Attempt logon, boolean isFix44) {
+    String refusal = rules.whyRefused(session, logon.message);
+    if (refusal != null && isFix44 && session.isLoggedOn) {
+      return new LogonAnswer(session.owner, session.connection, session.next, refusal);
+    }
+    long number =
+        refusal == null ? rules.logon(session, logon.message) : rules.logout(session, refusal);
+    if (number == 0) {
+      return null;
+    }
+    if (logon.isDropCopy) {
+      sessions.copies(session);
+    }
+    session.connection = number;
+    if (isFix44) {
+      session.isLoggedOn = refusal == null;
+      session.ids.endDaysAt(logon.dayEndSecond, logon.nowNs);
+    }
+    return new LogonAnswer(session.owner, number, session.next);
+  }
+}

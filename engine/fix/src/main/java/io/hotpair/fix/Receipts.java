@@ -1,0 +1,56 @@
+package io.hotpair.fix;
+
+/**
+ * Tracks which of a session's reports the counterparty has confirmed, so that a reset loses none
+ * (F1). A report is any message that a resend repeats. All fields are output numbers, or 0.
+ */
+final class Receipts {
+  /** Stands for the latest output, whose number earlier service versions did not store. */
+  private static final long LATEST = -1;
+
+  long lastConfirmed;
+  long firstUnconfirmed;
+  long lastReport;
+
+  /** The last report that a gateway may have sent. */
+  long lastSent;
+
+  /** Treats every output so far as an unconfirmed report that may have been sent. */
+  void assumeUnconfirmed() {
+    lastConfirmed = 0;
+    firstUnconfirmed = 1;
+    lastReport = LATEST;
+    lastSent = LATEST;
+  }
+
+  void onPublished(long number, boolean isReport, boolean isLoggedOn) {
+    if (lastReport == LATEST) {
+      lastReport = number - 1;
+      lastSent = lastReport;
+      firstUnconfirmed = Math.min(1, lastReport);
+    }
+    if (isReport) {
+      lastReport = number;
+      lastSent = isLoggedOn ? number : lastSent;
+      firstUnconfirmed = firstUnconfirmed == 0 ? number : firstUnconfirmed;
+    }
+  }
+
+  boolean hasUnconfirmed() {
+    return firstUnconfirmed > 0 && lastReport != LATEST;
+  }
+
+  /** Records that the counterparty has received all outputs up to this number. */
+  void confirm(long number) {
+    if (hasUnconfirmed() && number >= firstUnconfirmed) {
+      lastConfirmed = Math.min(number, lastReport);
+      firstUnconfirmed = number < lastReport ? number + 1 : 0;
+    }
+  }
+
+  /** Returns the numbering after a reset whose Logon response is the given output. */
+  Numbering numberingFrom(long logon) {
+    long carried = hasUnconfirmed() ? lastReport - firstUnconfirmed + 1 : 0;
+    return new Numbering(logon, firstUnconfirmed, carried, lastSent);
+  }
+}
