@@ -240,6 +240,7 @@ class HotpairScriptTest {
     "node, JAVA_TOOL_OPTIONS, -Xms1g -Xmn64m, -Xmx31744m",
     "node, JAVA_TOOL_OPTIONS, -Xms40G, -Xmn4m",
     "node, JAVA_TOOL_OPTIONS, -Dnot=-Xmx1g, -Xms32m -Xmx31744m -Xmn4m",
+    "skip, HOTPAIR_JAVA_OPTIONS, '', -Xms32m -Xmx31744m",
     "status, HOTPAIR_JAVA_OPTIONS, -Xms268435457, -Xms268435457",
     "simulate, JAVA_TOOL_OPTIONS, -Xmx131072k, ''",
     "simulate, JAVA_TOOL_OPTIONS, -Xmx128m -Xmx1t, -Xms256m",
