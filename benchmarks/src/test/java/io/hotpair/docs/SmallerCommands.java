@@ -27,7 +27,7 @@ final class SmallerCommands {
           "docs/gateway/run", // GatewayExampleIT
           "\\./hotpair gateway .*", // GatewayIT
           "(perf|jfr|podman) .*", // third-party tools
-          "kubectl .*|.* key cluster\\.key", // ApiServerIT
+          ".*kubectl .*|docs/kubernetes/pods .*|.* monday.*|.* key cluster\\.key", // ApiServerIT
           // Drill variants: DrillIT
           ".* drill .*(--kill|--fault|--orders|--service|--jar|--system|--set|--netns).*",
           ".* watchdog .*(--force|--create-for|--accept) .*", // LastObserverIT
