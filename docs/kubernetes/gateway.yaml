@@ -9,13 +9,23 @@ spec:
     - name: orders
       port: 9870
 ---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: hotpair-gateway
+spec:
+  minAvailable: 1
+  selector:
+    matchLabels:
+      app: hotpair-gateway
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: hotpair-gateway
 spec:
-  # A gateway stores nothing, so you can run several.
-  replicas: 1
+  # Run fewer gateways than machines, because an update first starts one more.
+  replicas: 2
   selector:
     matchLabels:
       app: hotpair-gateway
@@ -24,6 +34,13 @@ spec:
       labels:
         app: hotpair-gateway
     spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app: hotpair-gateway
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:

@@ -7,6 +7,10 @@ spec:
   replicas: 1
   # A pod may need the others to become ready, so none must wait for its turn to start.
   podManagementPolicy: Parallel
+  # A rolling update ignores the disruption budget, so evictions replace the pods instead.
+  updateStrategy:
+    type: OnDelete
+    rollingUpdate: null # removes the default from an existing StatefulSet
   selector:
     matchLabels:
       app: hotpair-watchdog

@@ -48,7 +48,8 @@
         <include>paged/*.md</include>
         <include>gateway/*.py</include>
         <include>gateway/haproxy.cfg</include>
-        <include>kubernetes/*</include>
+        <include>kubernetes/*.yaml</include>
+        <include>kubernetes/Containerfile</include>
         <include>model/*.pml</include>
         <include>results/*.json</include>
         <include>three-hosts/*.properties</include>
@@ -63,6 +64,7 @@
       <outputDirectory>docs</outputDirectory>
       <includes>
         <include>*/run</include>
+        <include>kubernetes/pods</include>
         <include>model/check</include>
       </includes>
       <fileMode>0755</fileMode>

@@ -2,134 +2,265 @@ package io.hotpair.kubernetes;
 
 import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.testing.Await;
-import io.hotpair.testing.Processes;
-import io.hotpair.testing.Program;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Runs the page's kubectl commands against a real API server and its controllers, on the loopback
- * interface of a new network namespace. No container runs, so the test reports the pods as ready.
- */
+/** Follows the page's procedures with a real control plane and real processes, under load. */
 class ApiServerIT {
-  private static final Await WAIT = Await.COMMANDS.within(Duration.ofMinutes(3));
-
-  private static final String CONFIGURE =
-      """
-      openssl req -x509 -newkey rsa:2048 -nodes -keyout tls.key -out tls.crt -subj /CN=test \
-        -addext subjectAltName=IP:127.0.0.1
-      echo token,admin,1,system:masters >tokens
-      kubectl config set-cluster test --server=https://127.0.0.1:6443 --certificate-authority=tls.crt
-      kubectl config set-credentials admin --token=token
-      kubectl config set-context test --cluster=test --user=admin --namespace=exchange
-      kubectl config use-context test
-      """;
-
-  private static final String API_SERVER =
-      """
-      exec kube-apiserver --etcd-servers=http://127.0.0.1:2379 --bind-address=127.0.0.1 \
-        --advertise-address=127.0.0.1 --endpoint-reconciler-type=none --token-auth-file=tokens \
-        --tls-cert-file=tls.crt --tls-private-key-file=tls.key --service-account-issuer=test \
-        --service-account-key-file=tls.key --service-account-signing-key-file=tls.key \
-        --service-cluster-ip-range=10.88.0.0/24
-      """;
-
-  private static final String CONTROLLERS =
-      """
-      exec kube-controller-manager --kubeconfig=kubeconfig --leader-elect=false --secure-port=0 \
-        --controllers=statefulset,deployment,replicaset,serviceaccount,disruption
-      """;
-
-  private static final String REPORT_READY =
-      """
-      kubectl patch $(kubectl get pods -o name) --subresource=status -p '{"status": {"phase": "Running",
-        "conditions": [{"type": "Ready", "status": "True"}]}}'
-      """;
+  private static final Await WAIT = new Await(Duration.ofMinutes(3), Duration.ofSeconds(1));
+  private static final String NODE_0 = "hotpair-node-0";
+  private static final String NODE_1 = "hotpair-node-1";
+  private static final String MEMBERS = "member-of=hotpair";
+  private static final String GATEWAYS = "app=hotpair-gateway";
+  private static final String IMAGE = ".spec.containers[0].image";
+  private static final String UID = ".metadata.uid";
 
   @TempDir private Path directory;
+  private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+  private Platform platform;
   private Archive archive;
-  private PodNetwork.Port host;
+  private ControlPlane controlPlane;
+  private Kubelet kubelet;
+  private Trader trader;
+
+  @BeforeEach
+  void startKubernetes() throws IOException {
+    platform = Platform.install(directory);
+    archive = platform.archive();
+    opened.push(platform.network());
+    controlPlane = new ControlPlane(platform);
+    opened.push(controlPlane);
+    controlPlane.start();
+    kubelet = new Kubelet(platform, controlPlane);
+    opened.push(kubelet);
+  }
+
+  @AfterEach
+  void close() {
+    CloseHelper.closeAll(opened);
+  }
 
   @Test
-  void shouldInstallAndUpdateUnderStrictValidationAndRestrictedPodSecurity() throws IOException {
-    assumeTrue(Program.succeeds("unshare", "-nm", "ip", "link"), "needs root and iproute2");
-    for (String name :
-        List.of("kube-apiserver", "kube-controller-manager", "kubectl", "etcd", "openssl")) {
-      assumeTrue(Program.succeeds("sh", "-c", "command -v " + name), "needs " + name);
+  @Timeout(value = 20, unit = TimeUnit.MINUTES)
+  void shouldKeepEveryOperationThroughThePagesProcedures() throws IOException {
+    install();
+    applyOverRollingUpdates();
+    stopNothingByMistake();
+    loseGateway();
+    updateUntilThePause();
+    stallAndRollBack();
+    finishUpdate();
+    skip();
+    backUpAndRestore();
+  }
+
+  private void install() throws IOException {
+    assertContains(refused("kubectl run careless --image=any"), "violates PodSecurity");
+    run(String.join("\n", archive.commands("kubectl create secret ")));
+    apply();
+    startTrader();
+    assertEquals(1, trader.counts().get(0));
+  }
+
+  private void apply() throws IOException {
+    run(archive.commands("kubectl apply ").get(0) + " --validate=strict --warnings-as-errors");
+  }
+
+  /** The StatefulSets of earlier releases have the default update strategy. */
+  private void applyOverRollingUpdates() throws IOException {
+    String strategies = "kubectl get statefulsets -o jsonpath={..updateStrategy.type}";
+    List<String> before = fields(MEMBERS, UID);
+    run(
+        "for name in nodes watchdog; do sed /updateStrategy:/,+2d docs/kubernetes/$name.yaml"
+            + " | kubectl apply -f -; done");
+    assertEquals("RollingUpdate RollingUpdate", run(strategies));
+
+    apply();
+
+    assertEquals("OnDelete OnDelete", run(strategies));
+    assertEquals(before, fields(MEMBERS, UID));
+  }
+
+  private void stopNothingByMistake() throws IOException {
+    List<String> before = fields(MEMBERS, UID);
+    assertContains(refused("docs/kubernetes/pods stop"), "Usage");
+    assertContains(refused("docs/kubernetes/pods stop hotpair-node watchdog"), "not found");
+    String gateway = fields(GATEWAYS, ".metadata.name").get(0);
+    assertContains(refused("docs/kubernetes/pods replace " + gateway), "neither a node");
+    assertContains(run("docs/kubernetes/pods start hotpair-node"), "no change");
+    assertEquals(before, fields(MEMBERS, UID));
+  }
+
+  private void loseGateway() throws IOException {
+    List<String> names = fields(GATEWAYS, ".metadata.name");
+    int used = kubelet.pod(names.get(0)).output().contains("has logged in") ? 0 : 1;
+    String lost = names.get(used);
+    String machine = fields(GATEWAYS, ".spec.nodeName").get(1 - used);
+    kubelet.pod(lost).close();
+    run("kubectl cordon -l kubernetes.io/hostname!=" + machine + "; kubectl delete pod " + lost);
+    await(
+        "a gateway that refuses to share a machine",
+        () -> fields(GATEWAYS, "..message").contains("anti-affinity"));
+    assertContains(
+        refused(
+            "kubectl drain "
+                + machine
+                + " --delete-emptydir-data --timeout=5s --pod-selector="
+                + GATEWAYS),
+        "disruption budget");
+    awaitAnswers();
+    run("kubectl uncordon a b c");
+    awaitHealth();
+  }
+
+  private void updateUntilThePause() throws IOException {
+    run(archive.blocks("Update").get(0));
+    awaitHealth();
+    run("docs/kubernetes/pods replace " + NODE_0); // as a drain would
+    assertEquals(List.of("hotpair:1", "hotpair:2", "hotpair:1"), fields(MEMBERS, IMAGE));
+  }
+
+  private void stallAndRollBack() throws IOException {
+    String serving = fields(MEMBERS, UID).get(1);
+    String script = archive.blocks("Update").get(1).replace("hotpair:2", Kubelet.BROKEN_IMAGE);
+    Process update = start(script, directory.resolve("stalled.out"));
+    await("the broken pod", () -> kubelet.pod(NODE_0) != null && !kubelet.pod(NODE_0).isRunning());
+    awaitAnswers();
+    assertContains(refused("docs/kubernetes/pods replace " + NODE_1), "was not evicted");
+    assertContains(refused("docs/kubernetes/pods replace hotpair-watchdog-0"), "was not evicted");
+    assertTrue(update.isAlive(), "the update waits for node 0");
+    kill(update);
+    run("kubectl rollout undo statefulset/hotpair-node");
+    awaitAnswers();
+
+    run(archive.blocks("If an update stalls").get(0));
+
+    awaitHealth();
+    assertEquals(serving, fields(MEMBERS, UID).get(1));
+    assertEquals(List.of("hotpair:1", "hotpair:2", "hotpair:1"), fields(MEMBERS, IMAGE));
+  }
+
+  private void finishUpdate() throws IOException {
+    run(archive.blocks("Update").get(1));
+    awaitHealth();
+    String images = run(archive.blocks("Update").get(2));
+    assertEquals(5, images.lines().filter(line -> line.endsWith("hotpair:2")).count(), images);
+  }
+
+  private void skip() throws IOException {
+    trader.sendNegativeQuantity();
+    await(
+        "both nodes to fail",
+        () -> !kubelet.pod(NODE_0).isRunning() && !kubelet.pod(NODE_1).isRunning());
+    String sequence = find("OPERATION_FAILED.*hotpair skip (\\d+)", kubelet.pod(NODE_0).output());
+
+    run(archive.blocks("Skip an operation").get(0).replace("SEQUENCE", sequence));
+
+    awaitHealth();
+  }
+
+  private void backUpAndRestore() throws IOException {
+    String backUp = String.join("\n", archive.blocks("Back up"));
+    long before = trader.answers();
+    run(backUp);
+    long after = trader.answers() + 1; // one operation is in flight
+    awaitAnswers();
+    trader.close();
+
+    List<String> steps = archive.blocks("Restore");
+    run(steps.get(0));
+    String report = run(steps.get(1));
+    run(
+        steps
+            .get(2)
+            .replace("SEQUENCE", find("restored to sequence (\\d+)", report))
+            .replace("RESTORE_ID", find("restore id: (\\S+)", report)));
+    run(steps.get(3));
+
+    startTrader();
+    long restored = trader.counts().get(0) - 1;
+    assertTrue(
+        before <= restored && restored <= after, before + " <= " + restored + " <= " + after);
+    run(backUp.replace("monday", "tuesday"));
+  }
+
+  private void startTrader() throws IOException {
+    trader = new Trader(platform);
+    opened.push(trader);
+    awaitHealth();
+  }
+
+  private void awaitHealth() {
+    WAIT.until(() -> "five ready pods: " + kubelet, () -> kubelet.sync() == 5);
+    awaitAnswers();
+  }
+
+  private void awaitAnswers() {
+    long before = trader.answers();
+    await("answers", () -> trader.answers() >= before + 20);
+  }
+
+  private void await(String what, Callable<Boolean> condition) {
+    WAIT.until(() -> what + ": " + kubelet, kubelet::sync, condition);
+  }
+
+  /** Returns a field of the selected pods, in the order of their names. */
+  private List<String> fields(String selector, String path) {
+    String command = "kubectl get pods -l " + selector + " -o 'jsonpath={.items[*]" + path + "}'";
+    return List.of(controlPlane.shell(command).expect(0).split(" ", -1));
+  }
+
+  private String refused(String command) {
+    return controlPlane.shell(command).expect(1);
+  }
+
+  /** Runs an operator's commands while the kubelet works, and returns their output. */
+  private String run(String script) throws IOException {
+    Path log = Files.createTempFile(directory, "operator-", "");
+    Process shell = start(script, log);
+    Supplier<String> state = () -> script + "\n" + TestFiles.text(log) + kubelet;
+    WAIT.until(state::get, kubelet::sync, () -> !shell.isAlive());
+    assertEquals(0, shell.exitValue(), state);
+    return TestFiles.text(log);
+  }
+
+  private Process start(String script, Path log) throws IOException {
+    Process shell = controlPlane.shell(script).start(log);
+    opened.push(() -> kill(shell));
+    return shell;
+  }
+
+  private static void kill(Process shell) {
+    if (shell.isAlive()) {
+      List<ProcessHandle> commands = shell.descendants().toList();
+      shell.destroyForcibly().onExit().join();
+      commands.forEach(ProcessHandle::destroyForcibly);
     }
-    archive = Archive.unpack(directory);
-    archive.createSecrets();
-    try (PodNetwork network = new PodNetwork(directory.resolve("hosts"));
-        Processes processes = new Processes(directory)) {
-      host = network.attach();
-      startControlPlane(processes);
-      assertContains(shell("kubectl run careless --image=any").expect(1), "violates PodSecurity");
-
-      for (String command : archive.commands("kubectl ")) {
-        run(command, processes);
-      }
-
-      awaitOutput(
-          "kubectl get pods -o jsonpath={.items[*].spec.containers[0].image}",
-          "hotpair:2 hotpair:2 hotpair:2 hotpair:2");
-      awaitOutput(
-          "kubectl get pdb hotpair -o jsonpath={.status.disruptionsAllowed}/{.status.expectedPods}",
-          "1/3");
-    }
   }
 
-  private void startControlPlane(Processes processes) throws IOException {
-    shell(CONFIGURE).expect(0);
-    processes.start("etcd", shell("exec etcd --unsafe-no-fsync"));
-    processes.start("api-server", shell(API_SERVER));
-    awaitSuccess("kubectl get --raw /readyz", processes);
-    processes.start("controllers", shell(CONTROLLERS));
-    shell("kubectl create namespace exchange").expect(0);
-    for (String mode : List.of("enforce", "warn")) {
-      shell("kubectl label namespace exchange pod-security.kubernetes.io/" + mode + "=restricted")
-          .expect(0);
-    }
-    awaitSuccess("kubectl get serviceaccount default", processes);
-  }
-
-  private void run(String command, Processes processes) throws IOException {
-    if (command.startsWith("kubectl apply")) {
-      assertFalse(shell(command + " --validate=strict").expect(0).contains("PodSecurity"));
-      // Both nodes exist before either is ready.
-      awaitSuccess("kubectl get pods hotpair-node-0 hotpair-node-1 hotpair-watchdog-0", processes);
-      return;
-    }
-    Process kubectl = processes.start("kubectl", shell("exec " + command));
-    WAIT.until(() -> command, shell(REPORT_READY)::run, () -> !kubectl.isAlive());
-    assertEquals(0, kubectl.exitValue(), () -> processes.output("kubectl"));
-    processes.kill("kubectl");
-  }
-
-  private void awaitSuccess(String command, Processes processes) {
-    WAIT.until(() -> command, processes::assertAlive, () -> shell(command).run().exitCode() == 0);
-  }
-
-  private void awaitOutput(String command, String expected) {
-    WAIT.state(
-        () -> {
-          shell(REPORT_READY).run();
-          return shell(command).expect(0);
-        },
-        expected::equals);
-  }
-
-  private Program shell(String script) {
-    return Program.of(host.enter(), "sh", "-ec", script)
-        .in(archive.home())
-        .env("HOME", directory)
-        .env("KUBECONFIG", archive.home().resolve("kubeconfig"));
+  private static String find(String regex, String text) {
+    Matcher matcher = Pattern.compile(regex).matcher(text);
+    assertTrue(matcher.find(), text);
+    return matcher.group(1);
   }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The unpacked archive, in which a user follows the manual's page on Kubernetes. */
 record Archive(Path home) {
@@ -36,13 +37,17 @@ record Archive(Path home) {
         .toList();
   }
 
+  /** Returns the blocks of commands between a heading of the page and the next heading. */
+  List<String> blocks(String heading) {
+    String page = TestFiles.text(home.resolve("docs/kubernetes.md"));
+    String section = page.split("# " + heading + "\n", -1)[1].split("\n#", -1)[0];
+    return Stream.of(section.split("\n\n", -1)).filter(text -> text.startsWith("    ")).toList();
+  }
+
   /** Creates the key and the password file as the page does, and returns the password. */
   String createSecrets() {
-    String last = "";
-    for (String command : commands("./hotpair ")) {
-      last = Program.of("sh", "-c", command).in(home).expect(0);
-    }
-    return last.strip();
+    Program.of("sh", "-c", commands("./hotpair key ").get(0)).in(home).expect(0);
+    return Program.of("sh", "-c", commands("./hotpair gateway ").get(0)).in(home).expect(0).strip();
   }
 
   /** Returns an object of the manifests, by a name such as {@code statefulset/hotpair-node}. */

@@ -4,15 +4,12 @@ import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotpair.engine.internal.text.Build;
-import io.hotpair.released.TallyService;
 import io.hotpair.testing.Await;
 import io.hotpair.testing.Program;
 import io.hotpair.testing.TestFiles;
-import io.hotpair.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,68 +34,24 @@ class ManifestsIT {
   private static final String GATEWAY = "deployment/hotpair-gateway";
   private static final String CONFIG = "--config=/etc/hotpair/cluster.properties";
 
-  /** Exits if an operation is lost or repeated, and prints a dot for every twenty answers. */
-  private static final String TRADER =
-      """
-      import itertools, struct, sys, time
-      sys.path.append("/opt/service")
-      from hotpair_client import Client, Login
-      client = Client([("hotpair-gateway", 9870)], Login("alice", sys.argv[1]), None, 600)
-      for count in itertools.count(1):
-          client.send(struct.pack("=q", 1))
-          answer = client.receive()
-          assert struct.unpack("=q", answer.data)[0] == answer.number == count, (count, answer)
-          print("." * (count % 20 == 0), end="", flush=True)
-          time.sleep(0.002)
-      """;
-
   @TempDir private Path directory;
   private final Map<String, List<Pod>> workloads = new LinkedHashMap<>();
   private final Deque<AutoCloseable> opened = new ArrayDeque<>();
-  private Archive archive;
+  private Platform platform;
   private Image image;
-  private String password;
-  private Pod trader;
+  private Trader trader;
 
   @BeforeEach
   void install() throws IOException {
-    assumeTrue(Program.succeeds("unshare", "-nm", "ip", "link"), "needs root and iproute2");
-    assumeTrue(Program.succeeds("curl", "--version"), "needs curl");
-    assumeTrue(Program.succeeds("/usr/bin/python3", "-V"), "needs /usr/bin/python3");
-    archive = Archive.unpack(directory);
-    password = archive.createSecrets();
-    addService();
-    image = Image.build(archive, directory.resolve("image"));
-    PodNetwork network = new PodNetwork(image.root().resolve("etc/hosts"));
-    opened.push(network);
-    Pod.Platform platform = new Pod.Platform(directory, archive, image, network);
+    platform = Platform.install(directory);
+    opened.push(platform.network());
+    image = platform.image();
     for (String name : List.of(NODES, WATCHDOG, GATEWAY)) {
-      JsonNode workload = archive.object(name);
+      JsonNode workload = platform.archive().object(name);
       IntStream ordinals = IntStream.range(0, workload.at("/spec/replicas").asInt());
-      workloads.put(name, ordinals.mapToObj(n -> new Pod(platform, workload, n)).toList());
+      workloads.put(name, ordinals.mapToObj(n -> Pod.of(platform, workload, n)).toList());
     }
-    trader = new Pod(platform, archive.object(GATEWAY), 1);
     all().forEach(opened::push);
-    opened.push(trader);
-  }
-
-  private void addService() throws IOException {
-    Path jars = Files.createDirectory(archive.home().resolve("service"));
-    String name = TallyService.class.getName();
-    Path classes = TestFiles.HOME.resolve("engine/dist/target/test-classes");
-    Program.of(
-            Image.JDK.resolve("bin/jar"),
-            List.of(
-                "cf", jars.resolve("tally.jar"), "-C", classes, name.replace('.', '/') + ".class"))
-        .expect(0);
-    Program.of("cp", archive.home().resolve("docs/gateway/hotpair_client.py"), jars).expect(0);
-    Path settings = archive.file("cluster.yaml");
-    Files.writeString(
-        settings,
-        Files.readString(settings)
-            .replace("#hotpair.", "hotpair.")
-            .replace("my.Engine", name)
-            .replaceAll("(patience.floor.us =) \\d+", "$1 " + TestTimeouts.FAILURE_DETECTION_US));
   }
 
   @AfterEach
@@ -110,13 +63,12 @@ class ManifestsIT {
   void shouldLoseNothingAndNeedNobody() throws IOException {
     start(all());
     awaitReady(all());
-    trader.schedule();
-    trader.start(trader.container("python3", "-c", TRADER, password));
+    trader = new Trader(platform);
+    opened.push(trader);
     awaitAnswers();
     assertTrue(hasWatchdogCreatedACluster());
     checkTools();
 
-    update();
     loseVolume(workloads.get(NODES).get(0));
     loseVolume(workloads.get(WATCHDOG).get(0));
     loseVolume(workloads.get(NODES).get(1));
@@ -141,28 +93,11 @@ class ManifestsIT {
         workloads.get(WATCHDOG).get(0).get("status", "/metrics").expect(0), "hotpair_watchdog_");
     WAIT.state(node.hotpair("status", "--check", CONFIG)::run, sidecar -> sidecar.exitCode() == 0);
     assertContains(
-        trader.hotpair("doctor", "--local", "--config=/etc/hotpair/gateway.properties").expect(0),
-        "This host is " + trader.address());
-  }
-
-  /** Replaces the pods in the page's order, each as soon as the one before is ready. */
-  private void update() throws IOException {
-    List<String> commands = archive.commands("kubectl set image ");
-    assertEquals(workloads.size(), commands.size());
-    for (String command : commands) {
-      awaitReady(all());
-      List<Pod> pods = workloads.get(command.split(" ", -1)[3]);
-      for (int ordinal = pods.size() - 1; ordinal >= 0; ordinal--) {
-        List<Pod> one = List.of(pods.get(ordinal));
-        stop(one);
-        if (command.contains("statefulset/")) {
-          awaitAnswers();
-        }
-        start(one);
-        awaitReady(one);
-      }
-    }
-    awaitAnswers();
+        trader
+            .pod()
+            .hotpair("doctor", "--local", "--config=/etc/hotpair/gateway.properties")
+            .expect(0),
+        "This host is " + trader.pod().address());
   }
 
   private void loseVolume(Pod pod) throws IOException {
@@ -254,11 +189,7 @@ class ManifestsIT {
   }
 
   private void awaitAnswers() {
-    int before = trader.output().length();
-    WAIT.until(
-        () -> "answers: " + all(),
-        trader::assertRunning,
-        () -> trader.output().length() >= before + 3);
-    assertEquals("", trader.output().replace(".", ""));
+    long before = trader.answers();
+    WAIT.until(() -> "answers: " + all(), () -> trader.answers() >= before + 60);
   }
 }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -26,26 +27,32 @@ final class Pod implements AutoCloseable {
   private static final List<String> FRUGAL =
       List.of("HOTPAIR_WARM_UP=off", "JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1");
 
-  /** What all pods share. */
-  record Platform(Path directory, Archive archive, Image image, PodNetwork network) {}
-
   private final Platform platform;
-  private final JsonNode workload;
   private final JsonNode spec;
   private final JsonNode container;
   private final String name;
+  private final String host;
   private final List<Object> mounts = new ArrayList<>();
   private final List<Path> memories = new ArrayList<>();
   private PodNetwork.Port port;
   private Path machine;
   private Process process;
 
-  Pod(Platform platform, JsonNode workload, int ordinal) {
+  /** The host is the pod's DNS name, or that of the service in front of a deployment. */
+  Pod(Platform platform, JsonNode spec, String name, String host) {
     this.platform = platform;
-    this.workload = workload;
-    spec = workload.at("/spec/template/spec");
+    this.spec = spec;
+    this.name = name;
+    this.host = host;
     container = spec.at("/containers/0");
-    name = Archive.nameOf(workload) + "-" + ordinal;
+  }
+
+  static Pod of(Platform platform, JsonNode workload, int ordinal) {
+    String name = Archive.nameOf(workload) + "-" + ordinal;
+    JsonNode service = workload.at("/spec/serviceName");
+    String host =
+        service.isMissingNode() ? Archive.nameOf(workload) : name + "." + service.asText();
+    return new Pod(platform, workload.at("/spec/template/spec"), name, host);
   }
 
   /** Gives the pod a new address, boot id and empty directories. Its name keeps the old address. */
@@ -59,7 +66,8 @@ final class Pod implements AutoCloseable {
     for (JsonNode mount : container.get("volumeMounts")) {
       String target = mount.get("mountPath").asText();
       JsonNode volume = named(spec.get("volumes"), mount.get("name").asText());
-      Path source = volume.isMissingNode() ? claim() : machine.resolve(mount.get("name").asText());
+      boolean isClaim = volume.isMissingNode() || volume.has("persistentVolumeClaim");
+      Path source = isClaim ? claim() : machine.resolve(mount.get("name").asText());
       fill(Files.createDirectories(source), volume);
       Program.of("chgrp", "-R", security("fsGroup"), source).expect(0);
       Program.of("chmod", "2770", source).expect(0);
@@ -122,11 +130,30 @@ final class Pod implements AutoCloseable {
         port.enter(),
         List.of("unshare", "--mount", "--pid", "--uts", "--fork", "--kill-child"),
         List.of("bash", CONTAINER, platform.image().root(), name, mounts, "--"),
+        asUser(),
+        command);
+  }
+
+  /** Returns the words that run a further command in the running container. */
+  List<String> enter() {
+    long pid =
+        Await.PROCESSES
+            .state(() -> process.children().findAny(), Optional::isPresent)
+            .orElseThrow()
+            .pid();
+    Path root = Path.of("/proc/" + pid + "/root");
+    Await.PROCESSES.until(this::toString, () -> Files.isSameFile(root, platform.image().root()));
+    return Program.of("nsenter", "-t", pid, "-m", "-u", "-n", "-p", "-r", "-w", asUser())
+        .builder()
+        .command();
+  }
+
+  private List<Object> asUser() {
+    return List.of(
         List.of("setpriv", "--reuid", security("runAsUser"), "--regid", security("runAsGroup")),
         List.of("--groups", security("fsGroup"), "--no-new-privs", "--pdeathsig", "KILL"),
         List.of("env", "-i", platform.image().environment(), FRUGAL),
-        variables().entrySet().stream().map(Object::toString).toList(),
-        command);
+        variables().entrySet().stream().map(Object::toString).toList());
   }
 
   Program hotpair(Object... arguments) {
@@ -139,18 +166,15 @@ final class Pod implements AutoCloseable {
     container.get("args").forEach(each -> arguments.add(each.asText()));
     variables()
         .forEach((key, value) -> arguments.replaceAll(a -> a.replace("$(" + key + ")", value)));
-    start(hotpair(arguments));
+    List<String> command = container.path("command").valueStream().map(JsonNode::asText).toList();
+    start(command.isEmpty() ? hotpair(arguments) : container(command, arguments));
   }
 
   void start(Program program) throws IOException {
     process = program.start(machine.resolve("container.out"));
   }
 
-  /** Publishes the pod's own name, or that of the service in front of a deployment. */
   void publish() throws IOException {
-    JsonNode service = workload.at("/spec/serviceName");
-    String host =
-        service.isMissingNode() ? Archive.nameOf(workload) : name + "." + service.asText();
     platform.network().publish(host, port);
   }
 
@@ -162,11 +186,16 @@ final class Pod implements AutoCloseable {
     return TestFiles.text(machine.resolve("container.out"));
   }
 
+  boolean isRunning() {
+    return process.isAlive();
+  }
+
   void assertRunning() {
     assertTrue(process.isAlive(), this::toString);
   }
 
   boolean isLive() {
+    assertRunning();
     return passes("livenessProbe");
   }
 
@@ -175,7 +204,6 @@ final class Pod implements AutoCloseable {
   }
 
   private boolean passes(String probe) {
-    assertRunning();
     JsonNode request = container.get(probe).get("httpGet");
     return get(request.get("port").asText(), request.get("path").asText()).run().exitCode() == 0;
   }
