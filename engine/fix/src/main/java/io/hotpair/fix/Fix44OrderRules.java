@@ -33,7 +33,6 @@ import io.hotpair.engine.orderbook.sbe.OrderType;
 import io.hotpair.engine.orderbook.sbe.RejectReason;
 import io.hotpair.engine.orderbook.sbe.Side;
 import io.hotpair.engine.service.Operation;
-import java.util.concurrent.TimeUnit;
 
 /** Handles orders as specified in FIX 4.4, volumes 4 and 6, including the order state changes. */
 final class Fix44OrderRules implements OrderRules {
@@ -86,6 +85,10 @@ final class Fix44OrderRules implements OrderRules {
     } else if (isResend && mayBeForgotten(session, message)) {
       reports.refused(order, StaleOrder, "too old to tell whether it was taken: see its reports");
     } else {
+      if (isExact) {
+        session.ids.latestMs =
+            Math.max(session.ids.latestMs, Timestamps.epochMs(message, TransactTime));
+      }
       long worst = side == Buy ? Long.MAX_VALUE : 1;
       enter(source, order, OrderTerms.type(message), isLimit ? price : worst);
       if (!order.isDone()) {
@@ -96,9 +99,9 @@ final class Fix44OrderRules implements OrderRules {
 
   /** Returns whether an order may have been accepted although its ClOrdID is unknown. */
   private boolean mayBeForgotten(FixSession session, FIXMessage message) throws Refusal {
-    long dayStartMs = TimeUnit.NANOSECONDS.toMillis(session.ids.dayStartNs());
+
     return !session.ids.isComplete()
-        || (isExact && Timestamps.epochMs(message, TransactTime) < dayStartMs);
+        || (isExact && session.ids.mayBeOfEarlierDay(Timestamps.epochMs(message, TransactTime)));
   }
 
   private static long expiryNs(FixSession session, FIXMessage message) throws Refusal {

@@ -55,7 +55,7 @@ final class FixConnection implements AutoCloseable {
   private final GatewayOptions options;
   private final Consumer<String> notices;
   private final ByteChannel channel;
-  private final Login login;
+  private final Accepted<LogonReader.Logon> accepted;
   private final FixFrames frames;
   private final FixSender sender;
   private final MessageFilter filter = new MessageFilter();
@@ -69,6 +69,9 @@ final class FixConnection implements AutoCloseable {
 
   /** Why nothing more can be read, or null. */
   private IOException endOfInput;
+
+  /** Null until a Logout has been written. */
+  private Linger linger;
 
   // These are null until the cluster has answered the first Logon.
   private LogonAnswer session;
@@ -87,9 +90,9 @@ final class FixConnection implements AutoCloseable {
     this.options = options;
     this.notices = notices;
     channel = authenticated.channel();
-    login = authenticated.login();
+    accepted = authenticated;
     frames = authenticated.login().frames();
-    name = login.name();
+    name = authenticated.login().name();
     sender = new FixSender(options.compId(), name);
     beginLogon(authenticated.login().request(), nowNs);
   }
@@ -108,6 +111,12 @@ final class FixConnection implements AutoCloseable {
    * @throws IOException if the connection has ended; the message gives the reason
    */
   int poll(long nowNs) throws IOException {
+    if (linger != null && endOfInput == null) {
+      if (linger.poll(nowNs)) {
+        throw new IOException("it is logged out");
+      }
+      return 0;
+    }
     int work = endOfInput == null ? read() : 0;
     // The last messages of a closed connection still count. After a reset, nobody would resend
     // them.
@@ -174,7 +183,7 @@ final class FixConnection implements AutoCloseable {
   }
 
   Login login() {
-    return login;
+    return accepted.login();
   }
 
   String compId() {
@@ -322,7 +331,7 @@ final class FixConnection implements AutoCloseable {
       keepAlive.onSent(nowNs);
     }
     if (deliveries.isLoggedOut() && sender.isEmpty()) {
-      throw new IOException("it is logged out");
+      linger = new Linger(accepted, nowNs);
     }
     return work + written;
   }
@@ -364,10 +373,7 @@ final class FixConnection implements AutoCloseable {
   void end() {
     if (session != null) {
       boolean isExchange =
-          state == State.TRADING
-              && arrivals.hasLoggedOut()
-              && deliveries.isLoggedOut()
-              && sender.isEmpty();
+          state == State.TRADING && arrivals.hasLoggedOut() && linger != null && linger.isClean();
       UnsafeBuffer text = ascii(isExchange ? Long.toString(deliveries.logout()) : "");
       offer(Kind.CLOSED, text, 0, text.capacity());
     }
@@ -376,6 +382,6 @@ final class FixConnection implements AutoCloseable {
 
   @Override
   public void close() {
-    CloseHelper.quietCloseAll(channel, follower);
+    CloseHelper.quietCloseAll(channel, accepted.socket(), follower);
   }
 }

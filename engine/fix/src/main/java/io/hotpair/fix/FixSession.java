@@ -61,6 +61,7 @@ final class FixSession {
   /** Assumes the worst about what service versions before 5 did not record. */
   void upgrade() {
     receipts.assumeUnconfirmed();
+    logonNs = ids.dayStartNs();
     lastRequestMs = TimeUnit.NANOSECONDS.toMillis(ids.dayEndNs());
   }
 

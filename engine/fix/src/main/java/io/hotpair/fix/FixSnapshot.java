@@ -98,6 +98,7 @@ final class FixSnapshot {
     Receipts receipts = session.receipts;
     longs(session.policy.encode(), session.logonNs, session.logonSentMs, session.lowLogons);
     longs(session.lastRequestMs, session.lastRequestBeforeResetMs);
+    longs(session.ids.latestMs, session.ids.latestForgottenMs);
     longs(numbering.logon(), numbering.firstCarried(), numbering.carried(), numbering.lastSent());
     longs(
         receipts.lastConfirmed, receipts.firstUnconfirmed, receipts.lastReport, receipts.lastSent);
@@ -111,6 +112,8 @@ final class FixSnapshot {
     session.lowLogons = number();
     session.lastRequestMs = number();
     session.lastRequestBeforeResetMs = number();
+    session.ids.latestMs = number();
+    session.ids.latestForgottenMs = number();
     session.numbering = new Numbering(number(), number(), number(), number());
     session.receipts.lastConfirmed = number();
     session.receipts.firstUnconfirmed = number();

@@ -24,6 +24,12 @@ final class UsedIds {
   private long dayEndNs;
   private boolean isComplete = true;
 
+  /** The latest TransactTime of the day's orders, or 0. It is recorded from service version 5. */
+  long latestMs;
+
+  /** The same for the last earlier day that had orders. The counterparty's clock may be ahead. */
+  long latestForgottenMs;
+
   UsedIds(int maxIds) {
     this.maxIds = maxIds;
   }
@@ -33,6 +39,8 @@ final class UsedIds {
     if (nowNs >= dayEndNs) {
       orders = new LinkedHashMap<>();
       isComplete = true;
+      latestForgottenMs = latestMs == 0 ? latestForgottenMs : latestMs;
+      latestMs = 0;
       dayEndNs += ((nowNs - dayEndNs) / DAY_NS + 1) * DAY_NS;
     }
   }
@@ -48,6 +56,12 @@ final class UsedIds {
    */
   static long dayStartNs(long secondOfDay, long nowNs) {
     return nowNs - Math.floorMod(nowNs - TimeUnit.SECONDS.toNanos(secondOfDay), DAY_NS);
+  }
+
+  /** Returns whether an order with this TransactTime may belong to an earlier trading day. */
+  boolean mayBeOfEarlierDay(long transactMs) {
+    return transactMs < TimeUnit.NANOSECONDS.toMillis(dayStartNs())
+        || transactMs <= latestForgottenMs;
   }
 
   long dayStartNs() {

@@ -148,6 +148,13 @@ class FixConnectionIT {
       peer.expect("35=8|97=Y|11=a");
       peer.send("5", 2, "");
       peer.expect("35=5");
+      peer.socket.setSoLinger(
+          true, 0); // a TCP reset, after which the gateway cannot know what arrived
+    }
+    try (Peer peer = new Peer("B")) {
+      peer.expect("35=8|97=Y|11=a");
+      peer.send("5", 2, "");
+      peer.expect("35=5");
     }
     try (Peer peer = new Peer("B")) {
       peer.order(2, "b");

@@ -172,4 +172,27 @@ class TradingDayTest {
     assertEquals(FixOrders.MAX_EXPIRIES + 1, said().size());
     assertEquals(List.of("35=8|11=late|150=0"), say('D', order("late", 2)));
   }
+
+  @Test
+  void shouldNotTradeAnOrderAgainWhoseSendersClockWasAlreadyInTheNextDay() {
+    served.sleep(TimeUnit.SECONDS.toNanos(FixServiceDriver.DAY_END_S - 3));
+    logOn(DAILY, 1);
+    String order = order("a", 1).replace("=x", "=" + served.time(5));
+    say('D', order);
+    say('D', order("b", 2));
+    served.sleep(TimeUnit.SECONDS.toNanos(10));
+    logOn(DAILY, 1);
+    served = served.restored();
+    assertEquals(List.of("35=8|11=a|150=8|103=8"), say('D', "97=Y|" + order));
+    assertEquals(List.of("35=8|11=c|150=0"), say('D', "97=Y|" + order("c", 1)));
+  }
+
+  @Test
+  void shouldNotTakeAnUpgradeForANewDay() {
+    served = FixServiceDriver.ready(4);
+    served.sleep(DAY_NS);
+    logOn(DAILY, 1);
+    served.activate(5);
+    assertEquals(Numbering.NEVER_RESET, logOn(DAILY, 2).history().numbering());
+  }
 }
