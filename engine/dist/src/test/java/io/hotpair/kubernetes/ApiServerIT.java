@@ -174,7 +174,13 @@ class ApiServerIT {
         () -> !kubelet.pod(NODE_0).isRunning() && !kubelet.pod(NODE_1).isRunning());
     String sequence = find("OPERATION_FAILED.*hotpair skip (\\d+)", kubelet.pod(NODE_0).output());
 
+    run(
+        "kubectl patch statefulset/hotpair-node -p 'spec: {template: {spec: {containers:"
+            + " [{name: hotpair, startupProbe: {tcpSocket: {port: status}}}]}}}'");
+    String template = "kubectl get statefulset/hotpair-node -o jsonpath={.spec.template}";
+    String before = run(template);
     run(archive.blocks("Skip an operation").get(0).replace("SEQUENCE", sequence));
+    assertEquals(before, run(template), "the operator's own probe is back");
 
     awaitHealth();
   }
