@@ -36,9 +36,7 @@ final class MessageSyntax {
     }
     checkStructure(message);
     for (int i = 0; i < message.getFieldCount(); i++) {
-      if (!isOrder) {
-        checkSessionTag(type, message.tagAt(i));
-      }
+      checkTag(type, message.tagAt(i));
       checkValue(message.tagAt(i), message.valueAt(i));
     }
   }
@@ -48,7 +46,7 @@ final class MessageSyntax {
     int at = 0;
     while (at < message.getFieldCount()) {
       int tag = message.tagAt(at);
-      // Other tags may belong to groups or headers of the counterparty's own.
+      // User-defined tags may belong to groups or headers of the counterparty's own.
       if (Fix44Dictionary.isStandard(tag)) {
         if (message.indexOf(tag) < at) {
           throw new Refusal(tag, TagAppearsMoreThanOnce, "tag " + tag + " appears more than once");
@@ -104,13 +102,18 @@ final class MessageSyntax {
     return at;
   }
 
-  private static void checkSessionTag(char type, int tag) throws Refusal {
+  private static void checkTag(char type, int tag) throws Refusal {
+    if (tag >= Fix44Dictionary.FIRST_USER_TAG || Fix44Dictionary.isHeader(tag)) {
+      return;
+    }
+    if (!Fix44Dictionary.isStandard(tag)) {
+      throw new Refusal(
+          tag, InvalidTagNumber, "FIX 4.4 has no tag " + tag + ": user-defined tags start at 5000");
+    }
     boolean isInBody =
         type == ResendRequest ? tag == BeginSeqNo || tag == EndSeqNo : tag == TestReqID;
-    if (!isInBody && !Fix44Dictionary.isHeader(tag) && tag < Fix44Dictionary.FIRST_USER_TAG) {
-      int reason =
-          Fix44Dictionary.isStandard(tag) ? TagNotDefinedForThisMessageType : InvalidTagNumber;
-      throw new Refusal(tag, reason, "FIX 4.4 has no tag " + tag + " in this message");
+    if (!isInBody && !Fields.isOrderRequest(type)) {
+      throw new Refusal(tag, TagNotDefinedForThisMessageType, "this message has no tag " + tag);
     }
   }
 
