@@ -107,13 +107,14 @@ final class Arrivals {
     return hasLoggedOut;
   }
 
-  /**
-   * Returns whether a Logout needs a reply, because a gap fill has passed it or its gap stays open.
-   */
+  /** Returns whether a gap fill has passed a Logout, which the cluster therefore never gets. */
+  boolean isLogoutPassed() {
+    return earlyLogout > 0 && !hasLoggedOut && next > earlyLogout;
+  }
+
+  /** Returns whether a Logout has waited long enough for the gap before it. */
   boolean isLogoutUnanswered(long nowNs) {
-    return earlyLogout > 0
-        && !hasLoggedOut
-        && (next > earlyLogout || nowNs - progressNs > LOGOUT_TIMEOUT_NS);
+    return earlyLogout > 0 && !hasLoggedOut && nowNs - progressNs > LOGOUT_TIMEOUT_NS;
   }
 
   private void removeEarly(long sequence) {

@@ -44,7 +44,8 @@ final class Deliveries implements OutputListener {
   /** The first MsgSeqNum of a gap fill that is still growing, or 0. */
   private long gapFrom;
 
-  private long logout;
+  private boolean isLoggedOut;
+  private boolean endsWithTestRequest;
   private boolean needsReceipt;
   private String gone;
   private String stopped;
@@ -71,6 +72,9 @@ final class Deliveries implements OutputListener {
    * @param to the last MsgSeqNum, or 0 for all messages sent so far
    */
   void again(long from, long to) {
+    if (from == 1 && session.history().lastConfirmed() > numbering.logon()) {
+      notices.accept(FixNotices.startedOver(sender.counterparty()));
+    }
     if (from >= 1 && from <= sent && (to == 0 || to >= from)) {
       asked.add(new Range(from, to == 0 ? sent : Math.min(to, sent)));
     }
@@ -120,7 +124,8 @@ final class Deliveries implements OutputListener {
     } else {
       send(message, output);
       needsReceipt |= !Fields.isSessionLayer(type);
-      logout = type == Logout ? output.number() : 0;
+      isLoggedOut = type == Logout;
+      endsWithTestRequest = isLoggedOut ? endsWithTestRequest : type == TestRequest;
     }
   }
 
@@ -210,12 +215,12 @@ final class Deliveries implements OutputListener {
 
   /** Returns whether a Logout has been passed to the sender. */
   boolean isLoggedOut() {
-    return logout != 0;
+    return isLoggedOut;
   }
 
-  /** Returns the output number of the Logout that has been passed to the sender, or 0. */
-  long logout() {
-    return logout;
+  /** Returns whether the last message, apart from a Logout, was a TestRequest. */
+  boolean endsWithTestRequest() {
+    return endsWithTestRequest;
   }
 
   /** Returns whether the counterparty has reports that no TestRequest has followed yet. */

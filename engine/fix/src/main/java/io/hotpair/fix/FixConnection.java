@@ -33,6 +33,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class FixConnection implements AutoCloseable {
   private static final long ANSWER_TIMEOUT_S = 60;
+  private static final long LAST_RECEIPT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
   private static final UnsafeBuffer NOTHING = new UnsafeBuffer(0, 0);
 
@@ -66,6 +67,7 @@ final class FixConnection implements AutoCloseable {
   private LogonRequest logon;
   private long logonOperation;
   private long answerDeadlineNs;
+  private long writtenNs;
 
   /** Why nothing more can be read, or null. */
   private IOException endOfInput;
@@ -121,7 +123,9 @@ final class FixConnection implements AutoCloseable {
     // The last messages of a closed connection still count. After a reset, nobody would resend
     // them.
     if (endOfInput != null && !hasMessagesToTake()) {
-      throw endOfInput;
+      throw deliveries != null && deliveries.isLoggedOut()
+          ? new IOException("it is logged out")
+          : endOfInput;
     }
     if (isLoggingOn() && nowNs - answerDeadlineNs > 0) {
       throw new IOException(
@@ -238,14 +242,24 @@ final class FixConnection implements AutoCloseable {
   }
 
   private boolean isTakingMessages() {
-    return state == State.TRADING && !deliveries.isLoggedOut() && !deliveries.isFull();
+    return state == State.TRADING
+        && (!deliveries.isLoggedOut() || mayGetLastReceipt())
+        && !deliveries.isFull();
+  }
+
+  /** Returns whether a TestRequest precedes the reply to the counterparty's Logout. */
+  private boolean mayGetLastReceipt() {
+    return session.hasHistory() && arrivals.hasLoggedOut() && deliveries.endsWithTestRequest();
   }
 
   private int takeMessages(long nowNs) throws IOException {
     int count = 0;
     for (; count < MAX_MESSAGES_PER_POLL && isTakingMessages(); count++) {
       UnsafeBuffer early = arrivals.early();
-      if (early != null) {
+      if (arrivals.isLogoutPassed()) {
+        endSession("until next time");
+        break;
+      } else if (early != null) {
         parse(early, early.capacity());
         if (!arrivals.take(message, early, 0, early.capacity(), nowNs)) {
           break;
@@ -329,8 +343,10 @@ final class FixConnection implements AutoCloseable {
     int written = sender.flush(channel);
     if (written > 0) {
       keepAlive.onSent(nowNs);
+      writtenNs = nowNs;
     }
-    if (deliveries.isLoggedOut() && sender.isEmpty()) {
+    boolean isWaiting = mayGetLastReceipt() && nowNs - writtenNs < LAST_RECEIPT_TIMEOUT_NS;
+    if (deliveries.isLoggedOut() && sender.isEmpty() && !isWaiting) {
       linger = new Linger(accepted, nowNs);
     }
     return work + written;
@@ -372,10 +388,7 @@ final class FixConnection implements AutoCloseable {
   /** Notifies the cluster that the counterparty has disconnected, and closes the connection. */
   void end() {
     if (session != null) {
-      boolean isExchange =
-          state == State.TRADING && arrivals.hasLoggedOut() && linger != null && linger.isClean();
-      UnsafeBuffer text = ascii(isExchange ? Long.toString(deliveries.logout()) : "");
-      offer(Kind.CLOSED, text, 0, text.capacity());
+      offer(Kind.CLOSED, NOTHING, 0, 0);
     }
     close();
   }

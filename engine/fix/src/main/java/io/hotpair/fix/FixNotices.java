@@ -28,14 +28,21 @@ final class FixNotices {
   }
 
   private static String countedUp(String compId, long sequence, long refusals) {
+    return unexpectedReset(
+        compId, "It logged on with MsgSeqNum " + sequence + " after " + refusals + " refusals");
+  }
+
+  static String startedOver(String compId) {
+    return unexpectedReset(
+        compId, "It requests all messages, including those that it has confirmed");
+  }
+
+  private static String unexpectedReset(String compId, String evidence) {
     return "FIX_UNEXPECTED_RESET: "
         + compId
-        + " may have lost orders and received reports twice. It logged on with MsgSeqNum "
-        + sequence
-        + " after "
-        + refusals
-        + " refusals for a lower number. Reconcile its orders. If it restarts its numbers"
-        + " every day, add it to fix.daily.resets.";
+        + " may have lost orders and received reports twice. "
+        + evidence
+        + ". Reconcile its orders. Add it to fix.daily.resets, or have it send ResetSeqNumFlag.";
   }
 
   private static String optionsIgnored(String compId) {

@@ -34,10 +34,7 @@ final class FixOperation {
     TEST_DUE,
     /** The gateway ends the session with a Logout. The text is the reason. */
     GONE,
-    /**
-     * The connection has closed. Supported since service version 3. If a Logout exchange has ended
-     * it, the text is the output number of the Logout that was sent.
-     */
+    /** The connection has closed. Supported since service version 3. */
     CLOSED,
 
     /** A message with the wrong TargetCompID. Supported since service version 5. */

@@ -192,14 +192,15 @@ public final class FixService implements ReplicatedService {
       // connection.
       return 0;
     }
-    if (hasResets && !session.isLoggedOn && kind != Kind.CLOSED) {
-      return 0; // a Logout has ended this connection (F1)
+    if (hasResets && !session.isLoggedOn) {
+      rules.onMessageAfterLogout(session, message);
+      return 0;
     }
     switch (kind) {
       case HEARTBEAT_DUE -> rules.heartbeat(session);
       case TEST_DUE -> rules.testRequest(session);
       case GONE -> rules.logout(session, text());
-      case CLOSED -> rules.onClosed(session, text());
+      case CLOSED -> session.isLoggedOn = false;
       default ->
           onMessage(session, operation, kind, defect(kind == Kind.TOO_LONG ? Form.TOO_LONG : form));
     }

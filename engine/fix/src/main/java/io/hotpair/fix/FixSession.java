@@ -38,6 +38,9 @@ final class FixSession {
   SessionPolicy policy = SessionPolicy.INITIAL;
   Numbering numbering = Numbering.NEVER_RESET;
 
+  /** Whether the session has asked for a reset, or has been configured for one. */
+  boolean isResetting;
+
   /** The replicated time of the last accepted Logon. */
   long logonNs;
 

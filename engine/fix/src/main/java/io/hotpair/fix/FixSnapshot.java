@@ -24,6 +24,7 @@ final class FixSnapshot {
   private static final int IS_DROP_COPY = 1;
   private static final int IS_LOGGED_ON = 2;
   private static final int HAS_ALL_IDS = 4;
+  private static final int IS_RESETTING = 8;
   private static final long HAS_EMPTY_ACCOUNT = 1;
 
   private final FixSessions sessions;
@@ -81,6 +82,7 @@ final class FixSnapshot {
     if (isFix44) {
       flags |= session.isLoggedOn ? IS_LOGGED_ON : 0;
       flags |= session.ids.isComplete() ? HAS_ALL_IDS : 0;
+      flags |= session.isResetting ? IS_RESETTING : 0;
     }
     longs(session.next, session.connection, flags);
     if (isFix44) {
@@ -210,6 +212,7 @@ final class FixSnapshot {
     session.next = next;
     session.connection = connection;
     session.isLoggedOn = (flags & IS_LOGGED_ON) != 0;
+    session.isResetting = (flags & IS_RESETTING) != 0;
     session.ids.restore(dayEndNs, isFirst || (flags & HAS_ALL_IDS) != 0);
     if ((flags & IS_DROP_COPY) != 0) {
       sessions.copies(session);

@@ -17,7 +17,6 @@ final class Linger {
   private final Accepted<?> connection;
   private final long deadlineNs;
   private boolean isOutputShut;
-  private boolean isClean;
 
   Linger(Accepted<?> connection, long nowNs) {
     this.connection = connection;
@@ -28,15 +27,9 @@ final class Linger {
   boolean poll(long nowNs) {
     try {
       isOutputShut = isOutputShut || connection.shutdownOutput();
-      isClean = isOutputShut && connection.socket().read(discarded.clear()) < 0;
-      return isClean || nowNs - deadlineNs > 0;
+      return connection.socket().read(discarded.clear()) < 0 || nowNs - deadlineNs > 0;
     } catch (IOException e) {
       return true;
     }
-  }
-
-  /** Returns whether the counterparty has closed without a reset, which unread data would cause. */
-  boolean isClean() {
-    return isClean;
   }
 }

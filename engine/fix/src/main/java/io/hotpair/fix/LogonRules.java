@@ -52,11 +52,11 @@ final class LogonRules {
     if (problem != null) {
       return refuse(session, logon, problem);
     }
-    if (isRequested
+    if ((isRequested || session.numbering.isReset())
         && session.isLoggedOn
         && policy.toleranceS() > 0
         && sentMs < session.logonSentMs) {
-      // A stalled gateway must not reset a session that has moved to another gateway.
+      // A stalled gateway must not displace a later connection, and a reset hides its low number.
       return refuse(session, logon, "a Logon with a later SendingTime has been accepted");
     }
     boolean isNewDay = session.logonNs < UsedIds.dayStartNs(logon.dayEndSecond, logon.nowNs);
@@ -67,6 +67,7 @@ final class LogonRules {
       return refuse(session, logon, SessionRules.tooLow(session, sequence));
     }
     session.policy = policy;
+    session.isResetting |= isRequested || policy.resetsDaily();
     session.logonSentMs = sentMs;
     return accept(session, logon, isReset);
   }

@@ -22,7 +22,6 @@ import static com.paritytrading.philadelphia.fix44.FIX44Tags.TestReqID;
 import com.paritytrading.philadelphia.FIXMessage;
 import com.paritytrading.philadelphia.FIXValue;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The replicated part of the FIX session layer. It checks incoming sequence numbers and responds to
@@ -32,7 +31,7 @@ final class SessionRules {
   /** Starts a TestReqID that names the last report before it. The answer confirms the reports. */
   private static final String RECEIPT = "reports-";
 
-  private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
+  private static final Pattern RECEIPT_FORM = Pattern.compile(RECEIPT + "\\d{1,18}");
 
   private final FixOutput output;
   private boolean isFix44;
@@ -136,9 +135,9 @@ final class SessionRules {
         output.begin(Heartbeat).addField(TestReqID).setString(id);
         output.send(session);
       }
-      case Logout -> logout(session, "until next time");
+      case Logout -> onLogout(session);
       case ResendRequest -> checkRange(message);
-      case Heartbeat -> onHeartbeat(session, message.valueOf(TestReqID));
+      case Heartbeat -> confirm(session, message);
       case Reject, Logon -> {
         // These messages need no response.
       }
@@ -222,26 +221,34 @@ final class SessionRules {
     output.send(session);
   }
 
-  private void onHeartbeat(FixSession session, @Nullable FIXValue id) {
-    if (hasResets && id != null && id.toString().startsWith(RECEIPT)) {
-      confirm(session, id.toString().substring(RECEIPT.length()));
+  /**
+   * An engine may drop its queue of reports when it logs out, so its Logout confirms nothing. It
+   * can still answer a TestRequest that precedes the reply.
+   */
+  private void onLogout(FixSession session) {
+    if (session.isResetting && session.receipts.hasUnconfirmed()) {
+      testRequest(session);
+    }
+    logout(session, "until next time");
+  }
+
+  /** Ignores everything except the answer to a TestRequest (F1). */
+  void onMessageAfterLogout(FixSession session, FIXMessage message) {
+    boolean isNextHeartbeat =
+        Fields.type(message) == Heartbeat
+            && Fields.integerOrNone(message, MsgSeqNum) == session.next;
+    if (isNextHeartbeat && confirm(session, message)) {
+      session.next++;
     }
   }
 
-  /** Handles the end of a connection. See {@link FixOperation.Kind#CLOSED} for the text. */
-  void onClosed(FixSession session, String text) {
-    session.isLoggedOn = false;
-    // FIX engines accept a Logout after a gap, so it confirms only what this connection has sent.
-    if (hasResets
-        && (session.connection == session.numbering.logon()
-            || session.connection < session.receipts.firstUnconfirmed)) {
-      confirm(session, text);
+  /** Returns whether a Heartbeat confirms reports. */
+  private boolean confirm(FixSession session, FIXMessage heartbeat) {
+    FIXValue id = heartbeat.valueOf(TestReqID);
+    boolean isReceipt = hasResets && id != null && RECEIPT_FORM.matcher(id).matches();
+    if (isReceipt) {
+      session.receipts.confirm(Long.parseLong(id.toString().substring(RECEIPT.length())));
     }
-  }
-
-  private static void confirm(FixSession session, String number) {
-    if (NUMBER.matcher(number).matches()) {
-      session.receipts.confirm(Long.parseLong(number));
-    }
+    return isReceipt;
   }
 }

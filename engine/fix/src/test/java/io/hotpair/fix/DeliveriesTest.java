@@ -232,4 +232,12 @@ class DeliveriesTest {
     assertEquals(List.of(), sent());
     assertEquals("messages 2 to 4 are no longer kept; continue at 5", deliveries.gone());
   }
+
+  @Test
+  void shouldReportACounterpartyThatHasForgottenWhatItConfirmed() {
+    connect(5, new SessionHistory(Numbering.NEVER_RESET, 0, 2, 2, 0)).again(1, 0);
+    assertEquals(List.of(), notices);
+    connect(5, new SessionHistory(Numbering.NEVER_RESET, 2, 0, 2, 0)).again(1, 0);
+    assertContains(notices.toString(), "FIX_UNEXPECTED_RESET: ALICE");
+  }
 }

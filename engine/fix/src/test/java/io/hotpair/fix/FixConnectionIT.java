@@ -88,6 +88,13 @@ class FixConnectionIT {
       socket.getOutputStream().write(bytes);
     }
 
+    void logOut() throws IOException {
+      send("5", 2, "");
+      String id = FixText.value(expect("35=1"), 112);
+      expect("35=5");
+      send("0", 3, "112=" + id + "|");
+    }
+
     void order(int number, String id) throws IOException {
       send(
           "D",
@@ -139,7 +146,7 @@ class FixConnectionIT {
   }
 
   @Test
-  void shouldRepeatReportsUntilALogoutExchangeIsComplete() throws IOException {
+  void shouldRepeatReportsUntilTheTestRequestBeforeALogoutIsAnswered() throws IOException {
     try (Peer peer = new Peer("B")) {
       peer.order(2, "a");
       peer.send("5", 3, "");
@@ -148,17 +155,25 @@ class FixConnectionIT {
       peer.expect("35=8|97=Y|11=a");
       peer.send("5", 2, "");
       peer.expect("35=5");
-      peer.socket.setSoLinger(
-          true, 0); // a TCP reset, after which the gateway cannot know what arrived
     }
     try (Peer peer = new Peer("B")) {
       peer.expect("35=8|97=Y|11=a");
-      peer.send("5", 2, "");
-      peer.expect("35=5");
+      peer.logOut();
     }
     try (Peer peer = new Peer("B")) {
       peer.order(2, "b");
       peer.expect("35=8|11=b");
+    }
+  }
+
+  @Test
+  void shouldTakeNoOrderAfterALogoutThatAGapFillPasses() throws IOException {
+    try (Peer peer = new Peer("C")) {
+      peer.send("5", 3, "");
+      peer.order(4, "a");
+      peer.send("4", 2, "123=Y|36=4|");
+      peer.expect("35=2");
+      peer.expect("35=5");
     }
   }
 
@@ -194,8 +209,7 @@ class FixConnectionIT {
     }
     try (Peer peer = new Peer("E")) {
       peer.expect("35=4");
-      peer.send("5", 2, "");
-      peer.expect("35=5");
+      peer.logOut();
     }
   }
 

@@ -77,12 +77,12 @@ class ResetWalkTest {
           }
           default -> {
             send(random.nextInt(8));
-            receive(random.nextInt(8), true);
+            receive(random.nextInt(8));
           }
         }
       }
       while (send(100) || !wire.isEmpty()) {
-        receive(100, true);
+        receive(100);
       }
       assertEquals(
           log.stream()
@@ -110,14 +110,10 @@ class ResetWalkTest {
       if (random.nextBoolean()) {
         say('5', "");
         if (random.nextBoolean()) {
-          // Like a real engine, the counterparty ignores a gap once it has sent its Logout.
+          // Like a real engine, the counterparty may give up before it has reached the reply.
           send(Integer.MAX_VALUE);
-          receive(Integer.MAX_VALUE, false);
-          served.offer(
-              Kind.CLOSED, alice.owner(), alice.connection(), Long.toString(deliveries.logout()));
-          if (alice.connection() == alice.history().numbering().logon()) {
-            confirmed.addAll(received);
-          }
+          receive(random.nextInt(8));
+          served.offer(Kind.CLOSED, alice.owner(), alice.connection(), "");
         }
       }
       if (random.nextBoolean()) {
@@ -178,23 +174,23 @@ class ResetWalkTest {
       return count > 0;
     }
 
-    private void receive(int limit, boolean isResponding) {
+    private void receive(int limit) {
       for (int i = 0; i < limit && !wire.isEmpty(); i++) {
         String message = wire.poll();
         long number = Long.parseLong(FixText.value(message, 34));
         assertTrue(number >= expected || message.contains("|43=Y|"), message);
-        if (number > expected && early.isEmpty() && isResponding) {
+        if (number > expected && early.isEmpty()) {
           deliveries.again(expected, 0);
         }
         early.put(number, message);
         while (early.containsKey(expected)) {
-          take(early.get(expected++), isResponding);
+          take(early.get(expected++));
         }
         early.headMap(expected).clear();
       }
     }
 
-    private void take(String message, boolean isResponding) {
+    private void take(String message) {
       String execution = FixText.value(message, 17);
       if (execution != null && !received.add(execution)) {
         repeats++;
@@ -202,7 +198,7 @@ class ResetWalkTest {
         assertFalse(confirmed.contains(execution), message);
       } else if (message.contains("|35=4|")) {
         expected = Long.parseLong(FixText.value(message, 36));
-      } else if (message.contains("|35=1|") && isResponding) {
+      } else if (message.contains("|35=1|")) {
         say('0', "112=" + FixText.value(message, 112) + "|");
         confirmed.addAll(received);
       }

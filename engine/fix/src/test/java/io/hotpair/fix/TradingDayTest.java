@@ -118,6 +118,9 @@ class TradingDayTest {
     assertEquals("MsgSeqNum must be 1 with ResetSeqNumFlag", logOn(DAILY, 2, RESET).refusal());
     served.offer(Kind.LOGON, DAILY.encode(), 0, "35=A|49=ALICE|34=1|52=" + early + "|" + RESET);
     assertEquals("a Logon with a later SendingTime has been accepted", served.answer().refusal());
+    logOn(DAILY, 1, RESET);
+    served.offer(Kind.LOGON, DAILY.encode(), 0, "35=A|49=ALICE|34=50|108=30|52=" + early + "|");
+    assertContains(served.answer().refusal(), "later SendingTime");
   }
 
   @Test
