@@ -88,7 +88,7 @@ final class Arrivals {
       isAsked = true;
       progressNs = nowNs;
     }
-    if (Fields.type(message) == Logout) {
+    if (Fields.type(message) == Logout && earlyLogout == 0) {
       earlyLogout = sequence;
       progressNs = nowNs;
     }
@@ -105,6 +105,10 @@ final class Arrivals {
   /** Returns whether a Logout has been offered in sequence. */
   boolean hasLoggedOut() {
     return hasLoggedOut;
+  }
+
+  boolean hasEarlyLogout() {
+    return earlyLogout > 0;
   }
 
   /** Returns whether a gap fill has passed a Logout, which the cluster therefore never gets. */

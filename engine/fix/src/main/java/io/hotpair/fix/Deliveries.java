@@ -47,6 +47,7 @@ final class Deliveries implements OutputListener {
   private boolean isLoggedOut;
   private boolean endsWithTestRequest;
   private boolean needsReceipt;
+  private boolean hasStartedOver;
   private String gone;
   private String stopped;
 
@@ -72,7 +73,8 @@ final class Deliveries implements OutputListener {
    * @param to the last MsgSeqNum, or 0 for all messages sent so far
    */
   void again(long from, long to) {
-    if (from == 1 && session.history().lastConfirmed() > numbering.logon()) {
+    if (from == 1 && session.connection() > numbering.logon() && !hasStartedOver) {
+      hasStartedOver = true;
       notices.accept(FixNotices.startedOver(sender.counterparty()));
     }
     if (from >= 1 && from <= sent && (to == 0 || to >= from)) {

@@ -295,7 +295,9 @@ final class FixConnection implements AutoCloseable {
           ? endSession(Kind.MISADDRESSED, filter.result(), length)
           : endSession("TargetCompID is " + target + ", but this is " + options.compId());
     }
-    if (Fields.type(message) == Logon && !Fields.isYes(message, PossDupFlag)) {
+    if (Fields.type(message) == Logon
+        && !Fields.isYes(message, PossDupFlag)
+        && !arrivals.hasEarlyLogout()) {
       LogonRequest request = LogonRequest.parse(frames.buffer(), frames.offset(), frames.length());
       // Only this CompID has been authenticated. The cluster ends the session for any other.
       if (request.isReset() && request.compId().equals(name) && session.hasHistory()) {

@@ -33,8 +33,7 @@ final class FixNotices {
   }
 
   static String startedOver(String compId) {
-    return unexpectedReset(
-        compId, "It requests all messages, including those that it has confirmed");
+    return unexpectedReset(compId, "It requests message 1, which belongs to an earlier connection");
   }
 
   private static String unexpectedReset(String compId, String evidence) {

@@ -102,8 +102,8 @@ final class FixSnapshot {
     longs(session.lastRequestMs, session.lastRequestBeforeResetMs);
     longs(session.ids.latestMs, session.ids.latestForgottenMs);
     longs(numbering.logon(), numbering.firstCarried(), numbering.carried(), numbering.lastSent());
-    longs(
-        receipts.lastConfirmed, receipts.firstUnconfirmed, receipts.lastReport, receipts.lastSent);
+    longs(receipts.quietAfter, receipts.quietBefore);
+    longs(receipts.firstUnconfirmed, receipts.lastReport, receipts.lastSent);
   }
 
   private void readResets(FixSession session) {
@@ -117,7 +117,8 @@ final class FixSnapshot {
     session.ids.latestMs = number();
     session.ids.latestForgottenMs = number();
     session.numbering = new Numbering(number(), number(), number(), number());
-    session.receipts.lastConfirmed = number();
+    session.receipts.quietAfter = number();
+    session.receipts.quietBefore = number();
     session.receipts.firstUnconfirmed = number();
     session.receipts.lastReport = number();
     session.receipts.lastSent = number();

@@ -147,7 +147,8 @@ final class LogonRules {
             ? SessionHistory.UNKNOWN
             : new SessionHistory(
                 session.numbering,
-                receipts.lastConfirmed,
+                receipts.quietAfter,
+                receipts.quietBefore,
                 receipts.firstUnconfirmed,
                 receipts.lastReport,
                 lowLogons);

@@ -8,7 +8,12 @@ final class Receipts {
   /** Stands for the latest output, whose number earlier service versions did not store. */
   private static final long LATEST = -1;
 
-  long lastConfirmed;
+  /**
+   * No report lies between these two. They enclose the point at which the counterparty last left.
+   */
+  long quietAfter;
+
+  long quietBefore;
   long firstUnconfirmed;
   long lastReport;
 
@@ -17,7 +22,8 @@ final class Receipts {
 
   /** Treats every output so far as an unconfirmed report that may have been sent. */
   void assumeUnconfirmed() {
-    lastConfirmed = 0;
+    quietAfter = 0;
+    quietBefore = 0;
     firstUnconfirmed = 1;
     lastReport = LATEST;
     lastSent = LATEST;
@@ -30,6 +36,13 @@ final class Receipts {
       firstUnconfirmed = Math.min(1, lastReport);
     }
     if (isReport) {
+      // A dead gateway reports no disconnect, so the report after a confirmation may be the first
+      // that is missed.
+      if (firstUnconfirmed == 0 || (!isLoggedOn && lastReport == lastSent)) {
+        quietAfter = lastReport;
+        quietBefore = number;
+      }
+
       lastReport = number;
       lastSent = isLoggedOn ? number : lastSent;
       firstUnconfirmed = firstUnconfirmed == 0 ? number : firstUnconfirmed;
@@ -43,7 +56,7 @@ final class Receipts {
   /** Records that the counterparty has received all outputs up to this number. */
   void confirm(long number) {
     if (hasUnconfirmed() && number >= firstUnconfirmed) {
-      lastConfirmed = Math.min(number, lastReport);
+
       firstUnconfirmed = number < lastReport ? number + 1 : 0;
     }
   }

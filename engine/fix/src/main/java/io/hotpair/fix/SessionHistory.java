@@ -12,19 +12,20 @@ import org.agrona.MutableDirectBuffer;
  */
 record SessionHistory(
     Numbering numbering,
-    long lastConfirmed,
+    long quietAfter,
+    long quietBefore,
     long firstUnconfirmed,
     long lastReport,
     long lowLogons) {
   /** What a gateway must assume before service version 5. */
   static final SessionHistory UNKNOWN =
-      new SessionHistory(Numbering.NEVER_RESET, 0, 1, Long.MAX_VALUE, 0);
+      new SessionHistory(Numbering.NEVER_RESET, 0, 0, 1, Long.MAX_VALUE, 0);
 
-  static final int LENGTH = 8 * Long.BYTES;
+  static final int LENGTH = 9 * Long.BYTES;
 
   /** Returns whether a range of outputs from before the Logon is known to hold no report. */
   boolean hasNoReportIn(long from, long to) {
-    return from > lastReport || (from > lastConfirmed && to < firstUnconfirmed);
+    return from > lastReport || (from > quietAfter && to < quietBefore);
   }
 
   void write(MutableDirectBuffer buffer, int offset) {
@@ -33,7 +34,8 @@ record SessionHistory(
       numbering.firstCarried(),
       numbering.carried(),
       numbering.lastSent(),
-      lastConfirmed,
+      quietAfter,
+      quietBefore,
       firstUnconfirmed,
       lastReport,
       lowLogons
@@ -51,6 +53,7 @@ record SessionHistory(
         values[4],
         values[5],
         values[6],
-        values[7]);
+        values[7],
+        values[8]);
   }
 }

@@ -199,7 +199,7 @@ class DeliveriesTest {
             "35=A|",
             "35=8|37=new|"));
     expired = 2;
-    follow(connect(8, new SessionHistory(new Numbering(8, 2, 5, 4), 0, 2, 6, 0)));
+    follow(connect(8, new SessionHistory(new Numbering(8, 2, 5, 4), 0, 2, 2, 6, 0)));
     assertEquals(
         List.of(
             "35=A|34=1",
@@ -218,7 +218,7 @@ class DeliveriesTest {
   void shouldFillTheGapOfAWeekendOnlyIfItHeldNoReport() throws IOException {
     texts.addAll(List.of("35=A|", "35=8|37=friday|", "35=0|", "35=5|", "35=8|37=sunday|", "35=A|"));
     expired = 4;
-    Deliveries deliveries = connect(6, new SessionHistory(Numbering.NEVER_RESET, 2, 5, 5, 0));
+    Deliveries deliveries = connect(6, new SessionHistory(Numbering.NEVER_RESET, 2, 5, 5, 5, 0));
     follow(deliveries);
     deliveries.again(3, 0);
     follow(deliveries);
@@ -234,10 +234,13 @@ class DeliveriesTest {
   }
 
   @Test
-  void shouldReportACounterpartyThatHasForgottenWhatItConfirmed() {
-    connect(5, new SessionHistory(Numbering.NEVER_RESET, 0, 2, 2, 0)).again(1, 0);
+  void shouldReportOnceThatAReturningCounterpartyStartsOver() {
+    connect(1, SessionHistory.UNKNOWN).again(1, 0);
     assertEquals(List.of(), notices);
-    connect(5, new SessionHistory(Numbering.NEVER_RESET, 2, 0, 2, 0)).again(1, 0);
-    assertContains(notices.toString(), "FIX_UNEXPECTED_RESET: ALICE");
+    Deliveries later = connect(5, SessionHistory.UNKNOWN);
+    later.again(1, 0);
+    later.again(1, 0);
+    assertEquals(1, notices.size());
+    assertContains(notices.get(0), "FIX_UNEXPECTED_RESET: ALICE");
   }
 }

@@ -171,6 +171,7 @@ class FixConnectionIT {
     try (Peer peer = new Peer("C")) {
       peer.send("5", 3, "");
       peer.order(4, "a");
+      peer.send("5", 5, "");
       peer.send("4", 2, "123=Y|36=4|");
       peer.expect("35=2");
       peer.expect("35=5");

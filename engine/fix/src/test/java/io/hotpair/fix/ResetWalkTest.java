@@ -140,7 +140,8 @@ class ResetWalkTest {
               sender,
               alice,
               notice -> {
-                throw new AssertionError(notice);
+                assertContains(notice, "It requests message 1");
+                assertEquals(1, expected, "only a lost Logon response looks like a reset");
               });
     }
 

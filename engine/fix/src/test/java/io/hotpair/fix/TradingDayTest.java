@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests resets and the expiry of orders in the service. */
 class TradingDayTest {
@@ -197,5 +199,24 @@ class TradingDayTest {
     logOn(DAILY, 1);
     served.activate(5);
     assertEquals(Numbering.NEVER_RESET, logOn(DAILY, 2).history().numbering());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldKnowThatOnlyASessionMessagePrecedesAWeekendsReport(boolean hasLoggedOut) {
+    logOn(EXPIRING, 1);
+    say('D', order("a", 1));
+    if (hasLoggedOut) {
+      say('5', "");
+    } else {
+      say('0', "112=reports-2|");
+      served.offer(Kind.HEARTBEAT_DUE, alice.owner(), alice.connection(), "");
+    }
+    served.sleep(DAY_NS);
+    served.fireTimer();
+    SessionHistory history = logOn(EXPIRING, 4).history();
+    assertTrue(history.hasNoReportIn(3, 3));
+    assertFalse(history.hasNoReportIn(2, 3));
+    assertFalse(history.hasNoReportIn(3, 4));
   }
 }
