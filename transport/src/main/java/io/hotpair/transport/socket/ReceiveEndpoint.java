@@ -10,39 +10,29 @@ import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
-import io.hotpair.transport.channel.DriverSettings;
 import io.hotpair.transport.channel.StreamKind;
 import io.hotpair.transport.frame.FrameRejections.Reason;
-import io.hotpair.transport.keys.KnownClient;
 import io.hotpair.transport.memory.ClientCapacity;
-import io.hotpair.transport.socket.PendingStreams.PendingStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * A media driver's socket for inbound streams. It ignores a new stream while there is no capacity
- * for it. The sender repeats its setup frame ten times a second until the stream is accepted.
+ * A media driver's socket for inbound streams. It reads datagrams, and stores the data of the
+ * streams that {@link SenderChecks} has accepted.
  *
  * <p>The driver reads one datagram per socket in each duty cycle, and each cycle visits every
  * stream. That is too slow for a thousand clients, so this class also reads the datagrams that are
  * queued after the first.
- *
- * <p>With keys, the driver gets only validly signed datagrams. The check cannot happen later,
- * because the driver keeps the first frame for each stream position, and a forged frame would
- * displace the real one. A stream is accepted only after its sender has proved that it is alive
- * ({@link PendingStreams}), and at a position that the sender confirms ({@link OutboundStream}).
  *
  * <p>With or without keys, the driver gets only datagrams that pass {@link DatagramCheck} and fit
  * their {@link InboundStream}. All other datagrams are counted and dropped.
  */
 public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
   private static final int MAX_BATCH = 64;
-  private static final long HINT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /**
    * Decides which datagrams and streams a driver accepts.
@@ -64,21 +54,31 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
     TOO_FAR_AHEAD
   }
 
+  private final class CheckedEndpoint implements SenderChecks.Endpoint {
+    @Override
+    public void challenge(ByteBuffer question, InetSocketAddress source) {
+      sendTo(question, isMulticast() ? udpChannel().remoteControl() : source);
+    }
+
+    @Override
+    public void open(
+        SetupFlyweight setup, UnsafeBuffer buffer, InetSocketAddress source, int transportIndex) {
+      ReceiveEndpoint.super.onSetupMessage(
+          setup, buffer, SetupFlyweight.HEADER_LENGTH, source, transportIndex);
+    }
+  }
+
   private final Gate gate;
-  private final Speakers speakers;
   private final ClientCapacity room;
   private final ImageAdmission images;
   private final PathWarnings warnings;
   private final NanoClock clock;
   private final ReadySocket socket;
 
-  /** Null without keys. */
-  private final PendingStreams pendingStreams;
-
   private final IdleSignals signals;
   private final InboundStreams streams;
+  private final SenderChecks senders;
   private final AtomicCounter overruns;
-  private final LifeFrame question = new LifeFrame();
   private final DataHeaderFlyweight nextData = new DataHeaderFlyweight();
   private final SetupFlyweight nextSetup = new SetupFlyweight();
 
@@ -91,11 +91,6 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
    */
   private boolean isReadingBatch;
 
-  /** Set by the driver's conductor thread. */
-  private volatile boolean isIngress;
-
-  private long lastHintNs = System.nanoTime() - HINT_INTERVAL_NS;
-
   public ReceiveEndpoint(
       UdpChannel channel,
       DataPacketDispatcher dispatcher,
@@ -105,15 +100,14 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
       ReadySockets sockets) {
     super(channel, dispatcher, status, context);
     gate = policy.gate();
-    speakers = policy.speakers();
     room = policy.room();
     images = policy.images();
     warnings = policy.warnings();
     clock = context.receiverCachedNanoClock();
     socket = new ReadySocket(sockets, false);
     signals = new IdleSignals(context.receiverCachedNanoClock());
-    pendingStreams = gate.hasKeys() ? new PendingStreams() : null;
     streams = new InboundStreams(context.receiverCachedNanoClock());
+    senders = new SenderChecks(policy, streams, new CheckedEndpoint());
     overruns = context.systemCounters().get(SystemCounterDescriptor.FLOW_CONTROL_OVER_RUNS);
   }
 
@@ -131,9 +125,7 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
 
   @Override
   public int incRefToStream(int streamId) {
-    if (streamId == StreamKind.INGRESS.streamId()) {
-      isIngress = true;
-    }
+    senders.onSubscribed(streamId);
     return super.incRefToStream(streamId);
   }
 
@@ -145,7 +137,7 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
   private InetSocketAddress receiveForDriver(ByteBuffer buffer) {
     datagram = buffer;
     InetSocketAddress source = super.receive(buffer);
-    for (int i = 1; source != null && !isForDriver(buffer, source); i++) {
+    for (int i = 1; source != null && !senders.isForDriver(buffer, source); i++) {
       if (i >= (isReadingBatch ? MAX_BATCH : maxBatch())) {
         buffer.position(0); // the driver drops an empty datagram
         return source;
@@ -155,102 +147,15 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
     return source;
   }
 
-  private boolean isForDriver(ByteBuffer received, InetSocketAddress source) {
-    int type = DatagramKind.of(received);
-    if (!DatagramKind.isForReceivers(type)) {
-      return !DatagramKind.isForSenders(type) && gate.reject(Reason.DATAGRAM, source);
-    }
-    if (!gate.opens(received, source)) {
-      challengeRejectedSender(received, source);
-      return false;
-    }
-    if (!gate.isWellFormed(received, source)) {
-      return false;
-    }
-    boolean isAnswer = type == LifeFrame.ANSWER;
-    int sessionId = isAnswer ? LifeFrame.sessionId(received) : LifeFrame.setupSessionId(received);
-    int streamId = isAnswer ? LifeFrame.streamId(received) : LifeFrame.setupStreamId(received);
-    if (!isAuthorized(sessionId, streamId)) {
-      // Every client announces the preparing stream, so rejecting it needs no warning.
-      return streamId != DriverSettings.PREPARING_STREAM && gate.reject(Reason.SPEAKER, source);
-    }
-    if (isAnswer && pendingStreams != null) {
-      onAnswer(received);
-    }
-    return !isAnswer;
-  }
-
-  /**
-   * Returns whether the current signer may use a stream. A client key is valid only for ingress
-   * streams, on a socket that subscribes to them.
-   */
-  private boolean isAuthorized(int sessionId, int streamId) {
-    if (speakers == null) {
-      return true;
-    }
-    return isIngress(streamId) ? speakers.mayUse(sessionId, gate.signer()) : gate.signer() == null;
-  }
-
-  private boolean isIngress(int streamId) {
-    return streamId == StreamKind.INGRESS.streamId() && isIngress;
-  }
-
-  /**
-   * Handles the response to a challenge. The setup frame may be a replay, so the stream starts
-   * after all data that was already delivered.
-   */
-  private void onAnswer(ByteBuffer answer) {
-    PendingStream pending =
-        pendingStreams.admit(LifeFrame.stream(answer), LifeFrame.number(answer), gate.signer());
-    InboundStream stream = pending == null ? null : admit(pending.setup, pending.source);
-    if (stream == null) {
-      return;
-    }
-    stream.joinNoEarlierThan(stream.highWaterMark(), pending.setup);
-    if (LifeFrame.hasJoinPosition(answer)) {
-      stream.joinNoEarlierThan(
-          stream.position(LifeFrame.joinTermId(answer), LifeFrame.joinTermOffset(answer)),
-          pending.setup);
-    }
-    super.onSetupMessage(
-        pending.setup, pending.buffer, SetupFlyweight.HEADER_LENGTH, pending.source, 0);
-  }
-
-  /**
-   * Occasionally challenges a rejected sender, which would otherwise get no hint about the cause.
-   * The sender then sees a key that it does not have. The challenge is barely longer than the
-   * sender's own datagram.
-   */
-  private void challengeRejectedSender(ByteBuffer received, InetSocketAddress source) {
-    boolean isIntroduction =
-        DatagramKind.of(received) == HeaderFlyweight.HDR_TYPE_SETUP
-            && received.position() >= SetupFlyweight.HEADER_LENGTH;
-    if (gate.hasKeys() && isIntroduction && System.nanoTime() - lastHintNs > HINT_INTERVAL_NS) {
-      lastHintNs = System.nanoTime();
-      ask(LifeFrame.setupSessionId(received), LifeFrame.setupStreamId(received), 0, source);
-    }
-  }
-
-  /** Sends a challenge to the address that also receives the driver's status messages. */
-  private void ask(int sessionId, int streamId, long number, InetSocketAddress source) {
-    sendTo(
-        question.question(sessionId, streamId, number),
-        isMulticast() ? udpChannel().remoteControl() : source);
-  }
-
   @Override
   public int sendTo(ByteBuffer frame, InetSocketAddress sender) {
     if (signals.isSuppressed(frame)) {
       return frame.remaining();
     }
-    KnownClient client = null;
-    if (speakers != null && isIngress(LifeFrame.streamId(frame))) {
-      // Until a stream has an owner, any frame about it is a reply to the current datagram.
-      client = speakers.ownerOr(LifeFrame.sessionId(frame), gate.signer());
-    }
     try {
       return sendDatagramChannel.isOpen()
-          ? gate.sent(sendDatagramChannel.send(gate.seal(frame, client), sender))
+          ? gate.sent(
+              sendDatagramChannel.send(gate.seal(frame, senders.recipientOf(frame)), sender))
           : 0;
     } catch (IOException e) {
       warnings.onSendFailed(sender, e);
@@ -260,7 +165,7 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
 
   @Override
   public void sendNakMessage(
-      ImageConnection[] senders,
+      ImageConnection[] connections,
       int sessionId,
       int streamId,
       int termId,
@@ -271,7 +176,7 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
         stream == null
             ? length
             : stream.repairs.onNak(stream.position(termId, termOffset), length, clock.nanoTime());
-    super.sendNakMessage(senders, sessionId, streamId, termId, termOffset, wanted);
+    super.sendNakMessage(connections, sessionId, streamId, termId, termOffset, wanted);
   }
 
   @Override
@@ -331,7 +236,7 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
     }
     if (DataHeaderFlyweight.isHeartbeat(buffer, length)) {
       signals.onHeard(header.sessionId(), header.streamId(), header.flags());
-      if (images != null && isIngress(header.streamId())) {
+      if (images != null && senders.isIngress(header.streamId())) {
         images.onIngressHeartbeat(header);
       }
     }
@@ -393,7 +298,7 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
       }
       case HeaderFlyweight.HDR_TYPE_SETUP -> {
         nextSetup.wrap(buffer);
-        onSetup(nextSetup, buffer, source, transportIndex);
+        senders.onSetup(nextSetup, buffer, source, transportIndex);
       }
       default -> {
         // no other type passes isForDriver
@@ -409,48 +314,7 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
       int length,
       InetSocketAddress source,
       int transportIndex) {
-    onSetup(header, buffer, source, transportIndex);
+    senders.onSetup(header, buffer, source, transportIndex);
     readBatch(buffer, transportIndex);
-  }
-
-  private void onSetup(
-      SetupFlyweight header, UnsafeBuffer buffer, InetSocketAddress source, int transportIndex) {
-    if (pendingStreams == null) {
-      if (admit(header, source) != null) {
-        super.onSetupMessage(header, buffer, SetupFlyweight.HEADER_LENGTH, source, transportIndex);
-      }
-      return;
-    }
-    PendingStream pending = pendingStreams.add(header, buffer, source, gate.signer());
-    if (pending != null) {
-      ask(header.sessionId(), header.streamId(), pending.number, source);
-    }
-  }
-
-  /** Returns the stream that a setup frame describes, or null if the driver must not create it. */
-  private InboundStream admit(SetupFlyweight setup, InetSocketAddress source) {
-    InboundStream stream = streams.find(setup);
-    if (stream != null && !stream.matches(setup)) {
-      gate.reject(Reason.STREAM, source);
-      return null;
-    }
-    if (images != null && !images.admits(setup)) {
-      gate.reject(Reason.CAPACITY, source);
-      return null;
-    }
-    boolean isOfClient = isIngress(setup.streamId());
-    if (isOfClient && room != null && !room.acceptsStream(setup.sessionId())) {
-      return null; // the room raises its own notice
-    }
-    if (stream == null) {
-      stream = streams.add(setup);
-    }
-    if (stream == null
-        || (isOfClient && speakers != null && !speakers.assign(setup.sessionId(), gate.signer()))) {
-      gate.reject(Reason.CAPACITY, source);
-      return null;
-    }
-    streams.onActive(stream);
-    return stream;
   }
 }
