@@ -53,7 +53,7 @@
     <mina.version>2.1.13</mina.version>
     <ratis.version>3.2.0</ratis.version>
     <jackson.version>2.22.3</jackson.version>
-    <echarts.version>5.3.1</echarts.version>
+    <echarts.version>6.0.0</echarts.version>
     <prometheus.version>1.10.0</prometheus.version>
     <errorprone.version>2.42.0</errorprone.version>
     <!-- Must match the version that maven-compiler-plugin uses. -->
@@ -167,11 +167,6 @@
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.webjars.npm</groupId>
-        <artifactId>echarts</artifactId>
-        <version>${echarts.version}</version>
       </dependency>
       <dependency>
         <groupId>io.prometheus</groupId>

@@ -2,6 +2,7 @@ package io.hotpair.dist;
 
 import static io.hotpair.testing.Program.JAVA;
 import static io.hotpair.testing.TestFiles.HOME;
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -110,6 +111,10 @@ class ArchiveIT {
               || each.findValuesAsText("id").contains("Apache-2.0")
               || (Files.exists(texts) && TestFiles.walk(texts).anyMatch(Files::isRegularFile)),
           "add the licence of " + name + " to engine/dist/src/main/licenses");
+      if (each.path("licenses").size() > 1) {
+        assertContains(
+            Files.readString(archive.resolve("licenses/README.txt")), each.get("name").asText());
+      }
     }
   }
 

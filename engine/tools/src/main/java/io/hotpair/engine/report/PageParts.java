@@ -6,8 +6,7 @@ import java.io.UncheckedIOException;
 
 /** Reads the class path resources that HTML pages need. */
 public final class PageParts {
-  private static final String PLOTS =
-      "/META-INF/resources/webjars/echarts/5.3.1/dist/echarts.common.min.js";
+  private static final String PLOTS = "/META-INF/echarts/echarts.common.min.js";
 
   private PageParts() {}
 
