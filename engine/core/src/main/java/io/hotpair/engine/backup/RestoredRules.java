@@ -2,7 +2,7 @@ package io.hotpair.engine.backup;
 
 import io.hotpair.engine.internal.snapshot.SnapshotPositions;
 import io.hotpair.engine.kernel.model.RuleVersions;
-import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.RulesRecord;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.record.RecordFlyweight;
@@ -42,7 +42,7 @@ final class RestoredRules {
    * @param epoch an epoch that neither the original nor the restored cluster uses for records.
    */
   void upgrade(Journal journal, long epoch, long timestampNs) {
-    if (rules.hotpair() != ReplicatedState.SESSIONS_HAVE_NAMES) {
+    if (rules.hotpair() != RulesFeature.SESSIONS_HAVE_NAMES.since()) {
       return;
     }
     new EpochStartEncoder()
@@ -52,7 +52,7 @@ final class RestoredRules {
     append(journal, RecordKind.EPOCH_START, EpochStartEncoder.BLOCK_LENGTH, epoch, timestampNs);
     new RulesEncoder()
         .wrap(buffer, RecordLayout.PAYLOAD_OFFSET)
-        .hotpair(ReplicatedState.GENERATIONS_FOLLOW_TIME)
+        .hotpair(RulesFeature.GENERATIONS_FOLLOW_TIME.since())
         .service(rules.service())
         .formerHotpair(rules.hotpair())
         .formerService(rules.service());

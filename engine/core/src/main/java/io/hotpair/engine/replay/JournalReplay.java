@@ -2,6 +2,7 @@ package io.hotpair.engine.replay;
 
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.ClosedSessions;
 import io.hotpair.engine.kernel.state.RecordPlayer;
@@ -174,8 +175,7 @@ public final class JournalReplay implements AutoCloseable {
   /** Returns the snapshot with which an earlier release skipped the current record, or null. */
   private SnapshotFile snapshotInsteadOfRecord() {
     boolean isPossible =
-        state.rules().hotpair() < ReplicatedState.SKIPS_ARE_STORED
-            && record.kind() == RecordKind.OPERATION;
+        !RulesFeature.SKIPS_ARE_STORED.isIn(state.rules()) && record.kind() == RecordKind.OPERATION;
     Path path = isPossible ? snapshots.get(record.sequence()) : null;
     SnapshotFile file =
         path != null && Files.exists(path)

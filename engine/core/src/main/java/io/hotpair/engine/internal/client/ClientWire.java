@@ -7,6 +7,7 @@ import io.hotpair.engine.kernel.client.SessionOptions;
 import io.hotpair.engine.kernel.client.SessionPort;
 import io.hotpair.engine.kernel.client.Subscription;
 import io.hotpair.engine.kernel.model.PositionRequest;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.links.LinkSubscriber;
 import io.hotpair.engine.kernel.outputs.FollowRequest;
 import io.hotpair.engine.kernel.outputs.LinkConfirmation;
@@ -14,7 +15,6 @@ import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.kernel.state.OperationChecksums;
-import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.message.AnswerHandler;
@@ -81,7 +81,7 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
   }
 
   private void onRules(long rules) {
-    streams.allowPauses(rules >= ReplicatedState.STREAMS_ARE_SHARED);
+    streams.allowPauses(RulesFeature.STREAMS_ARE_SHARED.isIn(rules));
   }
 
   private static Reply.Kind kindOf(AnswerStatus status, long sequence) {
@@ -197,7 +197,7 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
     isBatching = config.acceptsBatches();
     streams.carryOperations(maxOperationLength);
     onRules(config.rules());
-    if (config.rules() >= ReplicatedState.STREAMS_ARE_SHARED) {
+    if (RulesFeature.STREAMS_ARE_SHARED.isIn(config.rules())) {
       streams.ingress().fillDatagrams();
     }
     if (observerId != SessionOptions.NO_OBSERVER) {

@@ -1,6 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
-import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.service.ReplicatedService;
@@ -64,7 +64,7 @@ public record OperationSkipper(
       rules = shadow.state().rules().hotpair();
     }
     journal.storeSkips(before.with(List.of(skip)));
-    if (rules < ReplicatedState.SKIPS_ARE_STORED) {
+    if (!RulesFeature.SKIPS_ARE_STORED.isIn(rules)) {
       try {
         writeSnapshot(sequence);
       } catch (SnapshotException | JournalException e) {

@@ -1,6 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
-import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.journal.writer.SegmentedJournal;
 import java.io.IOException;
@@ -105,7 +105,7 @@ public final class Retention {
       return null;
     }
     SnapshotFile newest = store.verify(entries.get(0).path(), pacer);
-    return newest.rules().hotpair() < ReplicatedState.BUFFERS_ARE_CLEAN ? null : newest;
+    return RulesFeature.BUFFERS_ARE_CLEAN.isIn(newest.rules()) ? newest : null;
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.HostFailure;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.SnapshotException;
@@ -226,7 +227,7 @@ public final class SnapshotFile implements StateSnapshot {
    * Returns whether a release that stored skips only in snapshots may have written this snapshot.
    */
   boolean mayHideSkips() {
-    return rules().hotpair() < ReplicatedState.SKIPS_ARE_STORED;
+    return !RulesFeature.SKIPS_ARE_STORED.isIn(rules());
   }
 
   /**

@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
-import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import java.util.function.LongSupplier;
 
 /**
@@ -66,7 +66,7 @@ final class SnapshotProof {
     // An upgraded cluster is proven from rules version 8 on. Before, a correct snapshot can lack
     // what is left in the service's buffers (S1). A new cluster goes straight from version 1 to 8.
     boolean isUpgrading =
-        rules > RuleVersions.FIRST.hotpair() && rules < ReplicatedState.BUFFERS_ARE_CLEAN;
+        rules > RuleVersions.FIRST.hotpair() && !RulesFeature.BUFFERS_ARE_CLEAN.isIn(rules);
     if (isUpgrading || instance.serviceVersion() < version || hasFailed(version)) {
       return NEVER;
     }

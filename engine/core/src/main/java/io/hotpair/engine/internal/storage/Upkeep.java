@@ -7,8 +7,8 @@ import io.hotpair.engine.internal.launch.ReplicaSettings;
 import io.hotpair.engine.internal.operator.RulesRequests;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.Node;
-import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.journal.directory.DiskLayout;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.journal.writer.SegmentedJournal;
@@ -74,7 +74,7 @@ public final class Upkeep {
   public int doWork() {
     checkDiskSpace();
     // Only a committed version ends the possibility of a rollback.
-    if (node.replicated().rules().hotpair() >= ReplicatedState.OPERATIONS_ARE_BATCHED) {
+    if (RulesFeature.OPERATIONS_ARE_BATCHED.isIn(node.replicated().rules())) {
       journal.allowBatches();
     }
     health.maintain(journal, StorageHealth.Task.JOURNAL_PREALLOCATION);

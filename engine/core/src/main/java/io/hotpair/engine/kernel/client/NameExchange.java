@@ -1,8 +1,8 @@
 package io.hotpair.engine.kernel.client;
 
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.NameReply;
 import io.hotpair.engine.kernel.state.NameRequest;
-import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.session.NamedSessionListener;
 import org.agrona.DirectBuffer;
 
@@ -39,8 +39,8 @@ final class NameExchange {
   }
 
   void onConfig(SessionConfig config) {
-    areNamesSupported |= config.rules() >= ReplicatedState.SESSIONS_HAVE_NAMES;
-    areChecksumsSupported |= config.rules() >= ReplicatedState.SENDERS_ARE_KNOWN;
+    areNamesSupported |= RulesFeature.SESSIONS_HAVE_NAMES.isIn(config.rules());
+    areChecksumsSupported |= RulesFeature.SENDERS_ARE_KNOWN.isIn(config.rules());
   }
 
   void onTime(long nowNs) {
@@ -92,7 +92,7 @@ final class NameExchange {
     return areNamesSupported
         ? null
         : "Named sessions need version "
-            + ReplicatedState.SESSIONS_HAVE_NAMES
+            + RulesFeature.SESSIONS_HAVE_NAMES.since()
             + " of Hotpair's rules, and the cluster still uses an older one. This client waits."
             + " Finish the upgrade of every node; 'hotpair status' on the primary's host shows"
             + " which node is awaited.";

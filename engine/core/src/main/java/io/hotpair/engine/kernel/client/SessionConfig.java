@@ -1,6 +1,6 @@
 package io.hotpair.engine.kernel.client;
 
-import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
@@ -44,7 +44,7 @@ public record SessionConfig(
 
   /** Returns whether every node reads batches of operations. */
   public boolean acceptsBatches() {
-    return rules >= ReplicatedState.OPERATIONS_ARE_BATCHED;
+    return RulesFeature.OPERATIONS_ARE_BATCHED.isIn(rules);
   }
 
   /**

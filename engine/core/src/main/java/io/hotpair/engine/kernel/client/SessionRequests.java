@@ -1,9 +1,9 @@
 package io.hotpair.engine.kernel.client;
 
 import io.hotpair.engine.kernel.model.PositionRequest;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.Generations;
 import io.hotpair.engine.kernel.state.OperationChecksums;
-import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.journal.sbe.QueryEncoder;
 import java.nio.ByteOrder;
@@ -86,7 +86,7 @@ public final class SessionRequests {
 
   /** Handles the rules version that a node has reported at the opening, or after a probe. */
   void onRules(int rules) {
-    hasPositions |= rules >= ReplicatedState.QUERIES_HAVE_POSITIONS;
+    hasPositions |= RulesFeature.QUERIES_HAVE_POSITIONS.isIn(rules);
     if (!hasPositions) {
       queries.removeThoseWithPosition(refusePosition);
     }

@@ -1,7 +1,7 @@
 package io.hotpair.engine.kernel.outputs;
 
 import io.hotpair.engine.kernel.model.Invariants;
-import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.StateSnapshot;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
@@ -44,7 +44,7 @@ public final class CopiedOutputs {
     this.own = own;
     this.copies = copies;
     target = snapshot.outputs();
-    isPacking = snapshot.rules().hotpair() >= ReplicatedState.OUTPUTS_ARE_PACKED;
+    isPacking = RulesFeature.OUTPUTS_ARE_PACKED.isIn(snapshot.rules());
     writer = writerOf(copies);
   }
 

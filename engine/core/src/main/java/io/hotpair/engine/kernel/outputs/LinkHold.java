@@ -1,7 +1,7 @@
 package io.hotpair.engine.kernel.outputs;
 
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.OutputStreams;
-import io.hotpair.engine.kernel.state.ReplicatedState;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
@@ -62,7 +62,7 @@ public final class LinkHold {
    */
   void onFollow(FollowRequest request, OutputStreams streams, int rules) {
     if (request.startedNs() == LinkHolds.CONFIRMING
-        && rules >= ReplicatedState.LINKS_ARE_CONFIRMED) {
+        && RulesFeature.LINKS_ARE_CONFIRMED.isIn(rules)) {
       expectConfirmations();
     } else if (!isConfirming) {
       sample(streams);

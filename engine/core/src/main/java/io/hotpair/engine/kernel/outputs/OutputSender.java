@@ -1,9 +1,9 @@
 package io.hotpair.engine.kernel.outputs;
 
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.outputs.Subscriber.State;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.OutputStreams;
-import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.journal.record.OutputRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,7 +108,7 @@ public final class OutputSender {
   public void onRules(int hotpairRules) {
     rules = hotpairRules;
     if (log != null) {
-      log.isPacking(hotpairRules >= ReplicatedState.OUTPUTS_ARE_PACKED);
+      log.isPacking(RulesFeature.OUTPUTS_ARE_PACKED.isIn(hotpairRules));
     }
   }
 

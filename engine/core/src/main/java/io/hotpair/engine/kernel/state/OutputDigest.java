@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.state;
 
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.journal.record.Checksum;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordLayout;
@@ -13,18 +14,13 @@ import org.agrona.DirectBuffer;
  * public domain).
  */
 final class OutputDigest {
-  /**
-   * The first rules version that hashes payloads with CRC-32C, which processors compute in
-   * hardware.
-   */
-  private static final int HASHES_IN_BULK = 7;
 
   private final Checksum checksum = new Checksum();
   private boolean isBulk;
   private long value;
 
   void onRules(int hotpairRules) {
-    isBulk = hotpairRules >= HASHES_IN_BULK;
+    isBulk = RulesFeature.HASHES_IN_BULK.isIn(hotpairRules);
   }
 
   /** Adds an answer. */

@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.state;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.service.CloseReason;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
@@ -24,71 +25,6 @@ import org.agrona.collections.Long2ObjectHashMap;
 public final class ReplicatedState implements ServiceContext {
   /** The highest version of Hotpair's rules that this build can apply. */
   public static final int RULES = 9;
-
-  /** The first rules version in which every node reads queries that ask for a position (Q2). */
-  public static final int QUERIES_HAVE_POSITIONS = 9;
-
-  /** The first rules version in which an operator can move a link's position (K3). */
-  public static final int LINKS_CAN_MOVE = 9;
-
-  /** The first rules version in which every node reads a link's confirmations (K2). */
-  public static final int LINKS_ARE_CONFIRMED = 9;
-
-  /**
-   * The first rules version whose start reports the sessions that were named before {@link
-   * #SENDERS_ARE_KNOWN}. Journals that step to that version itself must replay as they were
-   * answered.
-   */
-  private static final int EARLIER_NAMES_ARE_REPORTED = 9;
-
-  /** The first rules version that tells the service of senders, and keeps checksums (G1, G2). */
-  public static final int SENDERS_ARE_KNOWN = 8;
-
-  /**
-   * The first rules version in which every node reads pauses, and batches for jumbo frames (G3).
-   */
-  public static final int STREAMS_ARE_SHARED = 8;
-
-  /** The first rules version that compares the services' names, and digests more often (S4). */
-  public static final int SERVICES_MUST_MATCH = 8;
-
-  /**
-   * The first rules version in which every node reads batches, from the network and the journal.
-   */
-  public static final int OPERATIONS_ARE_BATCHED = 7;
-
-  /** The first rules version in which a name's generation rises even across lost history. */
-  public static final int GENERATIONS_FOLLOW_TIME = 7;
-
-  /** The first rules version in which every node stores skips with its journal. */
-  public static final int SKIPS_ARE_STORED = 7;
-
-  /** The first rules version in which a link is bound to its source's cluster. */
-  public static final int LINKS_ARE_BOUND = 7;
-
-  /** The first rules version that supports durable session names. */
-  public static final int SESSIONS_HAVE_NAMES = 6;
-
-  /** The first rules version in which every node can read packs in its output log. */
-  public static final int OUTPUTS_ARE_PACKED = 6;
-
-  /** The first rules version that supports links from other components. */
-  public static final int LINKS_ARE_CARRIED = 4;
-
-  /** The first rules version that supports linearizable queries. */
-  public static final int QUERIES_ARE_SEQUENCED = 5;
-
-  /** The first rules version that bounds the total size of the cached answers. */
-  private static final int ANSWERS_HAVE_A_BUDGET = 7;
-
-  /** The first rules version in which a timer never fires before its deadline. */
-  private static final int TIMERS_KEEP_THEIR_TIME = 2;
-
-  /** The first rules version that supports outputs. */
-  private static final int OUTPUTS_ARE_CARRIED = 3;
-
-  /** The first rules version in which a service's buffers hold nothing of earlier operations. */
-  public static final int BUFFERS_ARE_CLEAN = 8;
 
   private final ReplicatedService service;
   private final ServiceCalls calls;
@@ -275,7 +211,7 @@ public final class ReplicatedState implements ServiceContext {
     if (session.cachesReplies()) {
       replies.put(session.replies(), clientSequence, sequence, bytes, length);
     }
-    if (session.checksums() != null && rules.hotpair() >= SENDERS_ARE_KNOWN) {
+    if (session.checksums() != null && RulesFeature.SENDERS_ARE_KNOWN.isIn(rules)) {
       long ofOperation = checksum.of(operation.buffer(), operation.offset(), operation.length());
       session.checksums().add(clientSequence, ofOperation);
     }
@@ -347,7 +283,7 @@ public final class ReplicatedState implements ServiceContext {
       boolean wasClosed = session.isClosedByService();
       boolean wasAnonymous = session.naming() == Session.Naming.ANONYMOUS;
       long generation =
-          rules.hotpair() >= GENERATIONS_FOLLOW_TIME
+          RulesFeature.GENERATIONS_FOLLOW_TIME.isIn(rules)
               ? Generations.next(names.lastGeneration(), record.timestampNs())
               : record.sequence();
       NameReply reply = names.apply(session, request, generation);
@@ -390,9 +326,9 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   private void onRulesRecord(Operation record) {
-    boolean wereSendersKnown = rules.hotpair() >= SENDERS_ARE_KNOWN;
+    boolean wereSendersKnown = RulesFeature.SENDERS_ARE_KNOWN.isIn(rules);
     onRules(RulesRecord.next(record.buffer(), record.offset()));
-    if (!wereSendersKnown && rules.hotpair() >= EARLIER_NAMES_ARE_REPORTED) {
+    if (!wereSendersKnown && RulesFeature.EARLIER_NAMES_ARE_REPORTED.isIn(rules)) {
       // Under the former rules, the buffer of a restored node differs from a running node's.
       senders.reportEarlierNames(record.timestampNs(), this::cleanOutputBuffer);
     }
@@ -417,18 +353,18 @@ public final class ReplicatedState implements ServiceContext {
       calls.onRulesVersion(next.service());
     }
     rules = next;
-    areBuffersClean = next.hotpair() >= BUFFERS_ARE_CLEAN;
-    senders.enable(next.hotpair() >= SENDERS_ARE_KNOWN);
-    names.keepFormerNames(next.hotpair() >= SENDERS_ARE_KNOWN);
+    areBuffersClean = RulesFeature.BUFFERS_ARE_CLEAN.isIn(next);
+    senders.enable(RulesFeature.SENDERS_ARE_KNOWN.isIn(next));
+    names.keepFormerNames(RulesFeature.SENDERS_ARE_KNOWN.isIn(next));
     digest.onRules(next.hotpair());
-    replies.enforce(next.hotpair() >= ANSWERS_HAVE_A_BUDGET);
+    replies.enforce(RulesFeature.ANSWERS_HAVE_A_BUDGET.isIn(next));
     output.onRules(next.hotpair());
     updateOutputsEnabled();
   }
 
   private void updateOutputsEnabled() {
     if (outputs != null) {
-      outputs.enable(rules.hotpair() >= OUTPUTS_ARE_CARRIED);
+      outputs.enable(RulesFeature.OUTPUTS_ARE_CARRIED.isIn(rules));
     }
   }
 
@@ -438,7 +374,7 @@ public final class ReplicatedState implements ServiceContext {
    */
   public void onTimer(long correlationId, long timestampNs) {
     boolean isFiring =
-        rules.hotpair() >= TIMERS_KEEP_THEIR_TIME
+        RulesFeature.TIMERS_KEEP_THEIR_TIME.isIn(rules)
             ? timers.fire(correlationId, timestampNs)
             : timers.cancel(correlationId);
     if (isFiring) {

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.state.NameRequest;
-import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
 import io.hotpair.engine.pipeline.NamedIngress;
@@ -205,7 +205,7 @@ class NamedIngressTest implements InProcessAnswers {
       primary.node.protocol().peers().expect(List.of(0, 1));
       primary.open(5);
       for (int step = 0; step < 5; step++) {
-        primary.hear(OTHER, ReplicatedState.SESSIONS_HAVE_NAMES - 1);
+        primary.hear(OTHER, RulesFeature.SESSIONS_HAVE_NAMES.since() - 1);
         primary.hear(feed -> feed.onSessionName(5, request, 0, request.capacity()));
         assertEquals(InProcessIngress.BACK_PRESSURED, ingress.tryOpen());
         primary.pass(4 * LonePrimary.TURN_NS);
@@ -213,7 +213,7 @@ class NamedIngressTest implements InProcessAnswers {
       assertFalse(primary.kinds().contains(RecordKind.SESSION_NAME));
 
       for (int step = 0; step < 5; step++) {
-        primary.hear(OTHER, ReplicatedState.SESSIONS_HAVE_NAMES);
+        primary.hear(OTHER, RulesFeature.SESSIONS_HAVE_NAMES.since());
         ingress.tryOpen();
         primary.pass(4 * LonePrimary.TURN_NS);
       }

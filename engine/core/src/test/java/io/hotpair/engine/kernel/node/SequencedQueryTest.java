@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.node.sessions.IngressFeed;
 import io.hotpair.engine.kernel.state.ReplicatedState;
@@ -94,12 +95,12 @@ class SequencedQueryTest {
     List<Member> members = List.of(OWN, OTHER);
     try (LonePrimary primary =
         new LonePrimary(directory, service, SnapshotTransfers.NONE, members)) {
-      primary.hear(OTHER, ReplicatedState.QUERIES_ARE_SEQUENCED - 1);
+      primary.hear(OTHER, RulesFeature.QUERIES_ARE_SEQUENCED.since() - 1);
       primary.open(5);
       primary.pass(LonePrimary.TURN_NS);
-      primary.hear(OTHER, ReplicatedState.QUERIES_ARE_SEQUENCED - 1);
+      primary.hear(OTHER, RulesFeature.QUERIES_ARE_SEQUENCED.since() - 1);
       ask(primary, 1);
-      primary.hear(OTHER, ReplicatedState.QUERIES_ARE_SEQUENCED - 1);
+      primary.hear(OTHER, RulesFeature.QUERIES_ARE_SEQUENCED.since() - 1);
       primary.pass(LonePrimary.TURN_NS);
       assertEquals("QUERY_REFUSED 5.1", primary.sent.get(primary.sent.size() - 1));
       assertEquals(0, Collections.frequency(primary.kinds(), RecordKind.QUERY));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.Silent;
 import io.hotpair.engine.kernel.node.Spy;
 import io.hotpair.engine.kernel.state.ReplicatedState;
@@ -31,7 +32,7 @@ class CopiedOutputsTest {
   private static final long TARGET = 100;
 
   /** With this rules version, each copy is stored at once. */
-  private static final int UNPACKED = ReplicatedState.OUTPUTS_ARE_PACKED - 1;
+  private static final int UNPACKED = RulesFeature.OUTPUTS_ARE_PACKED.since() - 1;
 
   @TempDir private Path directory;
   private Journal own;
@@ -366,7 +367,7 @@ class CopiedOutputsTest {
   @ParameterizedTest
   @CsvSource({"-1, 5", "0, 0"})
   void shouldPackOnlyUnderRulesWhoseBuildsCanReadPacks(int newer, long storedAtOnce) {
-    createCopy(ReplicatedState.OUTPUTS_ARE_PACKED + newer);
+    createCopy(RulesFeature.OUTPUTS_ARE_PACKED.since() + newer);
     copy.begin();
 
     receive(1, 5);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.ReplicatedState;
@@ -200,8 +201,8 @@ class OutputDeliveryTest implements OutputMerge.Taker {
 
   @Test
   void shouldStorePlainRecordsWhileARollbackIsPossible() {
-    first.state.onRules(new RuleVersions(ReplicatedState.OUTPUTS_ARE_PACKED - 1, 1));
-    second.state.onRules(new RuleVersions(ReplicatedState.OUTPUTS_ARE_PACKED, 1));
+    first.state.onRules(new RuleVersions(RulesFeature.OUTPUTS_ARE_PACKED.since() - 1, 1));
+    second.state.onRules(new RuleVersions(RulesFeature.OUTPUTS_ARE_PACKED.since(), 1));
     run(1, 50);
     assertEquals(50 * PLAIN_RECORD_LENGTH, first.journal.appendedBytes());
     assertEquals(first.state.digest(), second.state.digest());

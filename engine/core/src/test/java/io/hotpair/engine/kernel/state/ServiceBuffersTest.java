@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ReplicatedService;
@@ -180,7 +181,7 @@ class ServiceBuffersTest {
 
   @Test
   void shouldShowAQueryAmongZerosAndClearItsAnswer() {
-    start(ReplicatedState.BUFFERS_ARE_CLEAN - 1);
+    start(RulesFeature.BUFFERS_ARE_CLEAN.since() - 1);
     ServiceBuffer result = ServiceBuffer.forAnswers(error -> {});
     service.script =
         (query, answer) -> {

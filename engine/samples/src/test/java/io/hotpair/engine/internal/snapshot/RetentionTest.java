@@ -3,7 +3,7 @@ package io.hotpair.engine.internal.snapshot;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -91,7 +91,9 @@ class RetentionTest implements SnapshotEvents {
   @CsvSource({"-1, false", "0, true"})
   void shouldAskForAProofFromTheFirstRulesThatAllowOne(int newer, boolean isAsked) {
     node.close();
-    node = new PublishingNode(directory.resolve("old"), ReplicatedState.BUFFERS_ARE_CLEAN + newer);
+    node =
+        new PublishingNode(
+            directory.resolve("old"), RulesFeature.BUFFERS_ARE_CLEAN.since() + newer);
     node.snapshot(60);
 
     assertEquals(isAsked, keeping(1).snapshotToProve() != null);

@@ -1,6 +1,7 @@
 package io.hotpair.engine.operator.inspect;
 
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.kernel.state.RecordPlayer;
@@ -54,7 +55,7 @@ final class SessionTable {
 
   /** Returns whether rules version 8 or later is known to be in effect. */
   boolean hasCloseReasons() {
-    return state.rules().hotpair() >= ReplicatedState.SENDERS_ARE_KNOWN;
+    return RulesFeature.SENDERS_ARE_KNOWN.isIn(state.rules());
   }
 
   void apply(RecordFlyweight record) {

@@ -1,8 +1,8 @@
 package io.hotpair.engine.kernel.node.links;
 
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
-import io.hotpair.engine.kernel.state.ReplicatedState;
 import java.util.function.LongSupplier;
 
 /** One link into this component. Used on the sequencing thread unless a method states otherwise. */
@@ -67,7 +67,7 @@ final class Link {
       mover.poll(nowNs);
       return 0;
     }
-    return feed.poll(rules >= ReplicatedState.LINKS_ARE_BOUND, nowNs);
+    return feed.poll(RulesFeature.LINKS_ARE_BOUND.isIn(rules), nowNs);
   }
 
   LinkMover mover() {

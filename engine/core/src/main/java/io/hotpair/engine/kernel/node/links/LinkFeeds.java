@@ -1,9 +1,9 @@
 package io.hotpair.engine.kernel.node.links;
 
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
-import io.hotpair.engine.kernel.state.ReplicatedState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -63,7 +63,7 @@ public final class LinkFeeds {
       return 0;
     }
     long nowNs = ports.clocks().monotonic().nanoTime();
-    boolean isActive = isFollowing && rules >= ReplicatedState.LINKS_ARE_CARRIED;
+    boolean isActive = isFollowing && RulesFeature.LINKS_ARE_CARRIED.isIn(rules);
     for (Request request = requests.poll(); request != null; request = requests.poll()) {
       start(request, rules, nowNs);
     }
@@ -90,10 +90,10 @@ public final class LinkFeeds {
         throw new IllegalStateException(
             "this node is not the primary. Run the command on the primary's host");
       }
-      if (rules < ReplicatedState.LINKS_CAN_MOVE) {
+      if (!RulesFeature.LINKS_CAN_MOVE.isIn(rules)) {
         throw new IllegalStateException(
             "that needs rules version "
-                + ReplicatedState.LINKS_CAN_MOVE
+                + RulesFeature.LINKS_CAN_MOVE.since()
                 + ". Upgrade all nodes of this component first");
       }
       request.action().start(mover, request.result(), nowNs);

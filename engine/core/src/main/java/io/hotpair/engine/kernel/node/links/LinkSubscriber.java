@@ -4,10 +4,10 @@ import io.hotpair.engine.kernel.client.ClusterFinder;
 import io.hotpair.engine.kernel.client.ClusterPort;
 import io.hotpair.engine.kernel.client.Reply;
 import io.hotpair.engine.kernel.client.Subscription;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.outputs.LinkConfirmation;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
-import io.hotpair.engine.kernel.state.ReplicatedState;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -158,7 +158,7 @@ public final class LinkSubscriber {
   private void onSourceReply(Reply reply) {
     heardNs = timeNs;
     if (reply.kind() == Reply.Kind.OUTPUTS_UP_TO
-        && reply.sequence() >= ReplicatedState.LINKS_ARE_CONFIRMED) {
+        && RulesFeature.LINKS_ARE_CONFIRMED.isIn(reply.sequence())) {
       confirmableId = foundId;
     } else if (reply.kind() == Reply.Kind.OUTPUTS_GONE) {
       goneTo = reply.number() - 1;

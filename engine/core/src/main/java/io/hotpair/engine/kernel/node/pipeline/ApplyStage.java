@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.node.pipeline;
 
 import com.lmax.disruptor.Sequence;
 import io.hotpair.engine.kernel.model.Invariants;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
@@ -116,7 +117,7 @@ public final class ApplyStage {
   }
 
   private boolean hasExtraDigests() {
-    return state.rules().hotpair() >= ReplicatedState.SERVICES_MUST_MATCH;
+    return RulesFeature.SERVICES_MUST_MATCH.isIn(state.rules());
   }
 
   /** Without this, a cluster with little traffic might not reach its next digest for days (S4). */

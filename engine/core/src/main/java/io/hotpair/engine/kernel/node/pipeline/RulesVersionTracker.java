@@ -1,13 +1,13 @@
 package io.hotpair.engine.kernel.node.pipeline;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.membership.BlockedUpgrade;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.UpgradeRule;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
 import io.hotpair.engine.kernel.node.ring.RingSlot;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
-import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.RulesRecord;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.record.BatchWriter;
@@ -89,7 +89,7 @@ public final class RulesVersionTracker {
   }
 
   private byte[] nameFor(RuleVersions next) {
-    return next.hotpair() >= ReplicatedState.SERVICES_MUST_MATCH ? serviceName : new byte[0];
+    return RulesFeature.SERVICES_MUST_MATCH.isIn(next) ? serviceName : new byte[0];
   }
 
   private boolean isRaising() {
@@ -132,18 +132,17 @@ public final class RulesVersionTracker {
 
   /** Returns whether a record goes into a batch, in the journal and on the network (T3). */
   boolean isBatched(RingSlot slot) {
-    return journaled.hotpair() >= ReplicatedState.OPERATIONS_ARE_BATCHED
-        && BatchWriter.accepts(slot);
+    return RulesFeature.OPERATIONS_ARE_BATCHED.isIn(journaled) && BatchWriter.accepts(slot);
   }
 
   /** Returns whether the current version supports linearizable queries. */
   boolean areQueriesSequenced() {
-    return journaled.hotpair() >= ReplicatedState.QUERIES_ARE_SEQUENCED;
+    return RulesFeature.QUERIES_ARE_SEQUENCED.isIn(journaled);
   }
 
   /** Returns whether every node can apply a SESSION_NAME record. */
   boolean areNamesSupported() {
-    return journaled.hotpair() >= ReplicatedState.SESSIONS_HAVE_NAMES;
+    return RulesFeature.SESSIONS_HAVE_NAMES.isIn(journaled);
   }
 
   /** Handles a RULES record that was appended to the journal. */

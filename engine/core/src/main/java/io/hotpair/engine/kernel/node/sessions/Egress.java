@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.node.sessions;
 
 import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.outputs.FollowRequest;
@@ -9,7 +10,6 @@ import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.NameReply;
 import io.hotpair.engine.kernel.state.OperationChecksums;
-import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.SendQueue;
 import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.journal.record.OutputRecord;
@@ -203,7 +203,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   @Override
   public void onRules(int hotpairRules) {
     configuration.putInt(4 * Integer.BYTES, hotpairRules);
-    inProcess.supportNames(hotpairRules >= ReplicatedState.SESSIONS_HAVE_NAMES);
+    inProcess.supportNames(RulesFeature.SESSIONS_HAVE_NAMES.isIn(hotpairRules));
     if (outputs != null) {
       outputs.onRules(hotpairRules);
     }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.node.sessions;
 
 import io.hotpair.engine.kernel.model.PositionRequest;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
@@ -14,7 +15,6 @@ import io.hotpair.engine.kernel.node.ring.WaitingRequests;
 import io.hotpair.engine.kernel.state.Generations;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.NameRequest;
-import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.service.CloseReason;
 import io.hotpair.journal.sbe.QueryEncoder;
 import io.hotpair.journal.sbe.RecordKind;
@@ -359,7 +359,7 @@ public final class IngressFeed {
   }
 
   private boolean publishClose(long sessionId, long last, CloseReason reason) {
-    boolean hasReasons = rules.getAsInt() >= ReplicatedState.SENDERS_ARE_KNOWN;
+    boolean hasReasons = RulesFeature.SENDERS_ARE_KNOWN.isIn(rules.getAsInt());
     if (!publisher.sessionClose(sessionId, last, hasReasons ? reason : CloseReason.CLIENT)) {
       return false;
     }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.node.sessions;
 
 import io.hotpair.engine.kernel.model.PositionRequest;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.AnswerChannel.Status;
 import io.hotpair.engine.kernel.state.OutputStreams;
 import io.hotpair.engine.kernel.state.ReplicatedState;
@@ -146,7 +147,7 @@ public final class QueryHandler {
    * repeats the query to the new primary.
    */
   public void onDropped(Operation request, long applied) {
-    if (state.rules().hotpair() < ReplicatedState.QUERIES_ARE_SEQUENCED) {
+    if (!RulesFeature.QUERIES_ARE_SEQUENCED.isIn(state.rules())) {
       refuse(request, applied, TOO_EARLY);
     }
   }
