@@ -6,6 +6,7 @@ import io.hotpair.engine.pipeline.InProcessIngress;
 import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.replica.ReplicaContext;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.DirectBuffer;
 
 /** A trading engine that embeds a replica, and offers operations from its own process. */
@@ -15,27 +16,28 @@ final class EmbedSample {
   /** Offers some operations, once this node is the primary, and returns the last answer. */
   static long run(Settings settings, int operations) {
     AtomicLong tally = new AtomicLong();
-    AtomicLong answered = new AtomicLong();
+    AtomicLong settled = new AtomicLong();
     InProcessAnswers answers =
         new InProcessAnswers() {
           @Override
           public void onAnswer(
               long clientSequence, long sequence, DirectBuffer buffer, int offset, int length) {
             tally.set(buffer.getLong(offset));
-            answered.incrementAndGet();
+            settled.incrementAndGet();
           }
 
           @Override
           public void onDropped(long clientSequence) {
-            // this node lost the primary role before sequencing it: offer it again
+            settled.incrementAndGet(); // not applied
           }
 
           @Override
           public void onUnknown(long clientSequence) {
-            // this node stopped after sequencing it: the other node may still apply it
+            settled.incrementAndGet(); // possibly applied
           }
         };
-    ReplicaContext context = new ReplicaContext().settings(settings).service(new TallyService());
+    ReplicaContext context =
+        new ReplicaContext().settings(settings).serviceFactory(TallyService::new);
     try (Replica replica = Replica.launch(context)) {
       InProcessIngress ingress = replica.ingress(answers);
       for (int offered = 0; offered < operations && replica.isRunning(); ) {
@@ -45,11 +47,12 @@ final class EmbedSample {
             ingress.commit();
             offered++;
           }
-          case InProcessIngress.BACK_PRESSURED, InProcessIngress.NOT_PRIMARY -> Thread.onSpinWait();
+          case InProcessIngress.BACK_PRESSURED -> Thread.onSpinWait();
+          case InProcessIngress.NOT_PRIMARY -> LockSupport.parkNanos(1_000_000);
           default -> throw new IllegalStateException();
         }
       }
-      while (answered.get() < operations && replica.isRunning()) {
+      while (settled.get() < operations && replica.isRunning()) {
         Thread.onSpinWait();
       }
       return tally.get();
