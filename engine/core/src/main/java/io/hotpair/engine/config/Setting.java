@@ -470,7 +470,7 @@ public enum Setting {
       "100000",
       "Maximum failure-detection timeout. The watchdog uses this value until it has"
           + " measured heartbeat gaps for five seconds, and for a node that has just joined."
-          + " It must be at least `hotpair.patience.floor.us`."),
+          + " It must be at least `hotpair.patience.floor.us`, to which the default rises."),
   PATIENCE_MARGIN(
       Task.EXPERT,
       "hotpair.patience.margin",
