@@ -35,21 +35,7 @@ final class ReadmeResults {
               "ms"),
           new Line("Round trip at RATE, p50", Section.HEADLINE, SectionLayout.P50, "µs"),
           new Line("Round trip at RATE, p99", Section.HEADLINE, SectionLayout.P99, "µs"),
-          new Line("With fsync at RATE, p50", Section.FORCED, SectionLayout.P50, "µs"),
-          new Line("With fsync at RATE, p99", Section.FORCED, SectionLayout.P99, "µs"),
-          new Line(
-              "First seconds after a cold start at RATE, p50",
-              Section.COLD,
-              SectionLayout.P50,
-              "µs"),
-          new Line(
-              "First seconds after a cold start at RATE, p99",
-              Section.COLD,
-              SectionLayout.P99,
-              "µs"),
-          new Line("Saturated rate", Section.SATURATION, SectionLayout.SATURATED_RATE, "orders/s"),
-          new Line(
-              "Disk space per order, on all nodes", Section.HEADLINE, SectionLayout.DISK, "bytes"));
+          new Line("Saturated rate", Section.SATURATION, SectionLayout.SATURATED_RATE, "orders/s"));
 
   private ReadmeResults() {}
 
