@@ -38,6 +38,7 @@ class ReadmeTest {
     for (String module : List.of("transport", "journal", "engine", "benchmarks")) {
       documents.add(HOME.resolve(module).resolve("README.md"));
     }
+    documents.add(HOME.resolve("engine/tools/recovery-walks.md"));
     documents.addAll(files(HOME.resolve("docs"), ".md"));
     return documents;
   }
