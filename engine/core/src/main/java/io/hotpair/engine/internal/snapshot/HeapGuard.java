@@ -8,8 +8,12 @@ import java.lang.ref.SoftReference;
  * serving instance needs. An {@link OutOfMemoryError} hits whichever thread allocates next, and
  * both nodes would get the error at the same record.
  *
- * <p>A snapshot does not start unless the second instance is estimated to fit. The estimate can be
- * too low, so the guard also keeps a softly referenced reserve when the heap is tight. The JVM
+ * <p>The rule is that an instance is created only if it fits beside the instances that may still be
+ * in memory. A snapshot needs room for two ({@link #requireRoom}), and a proof for three ({@link
+ * #hasRoomForThird}). An operator meets both with four times the size of the state.
+ *
+ * <p>Only a full garbage collection could measure the state, so its size is an estimate. In case
+ * that is too low, the guard keeps a softly referenced reserve when the heap is tight. The JVM
  * frees the reserve before it throws the error in any thread. The serving threads then have room,
  * and {@link #check} abandons the snapshot. Use this class only on the snapshot thread.
  */
@@ -28,6 +32,9 @@ public final class HeapGuard {
    * this limit, heap that the embedding application uses would be counted as service state.
    */
   private static final int MAX_EXPANSION = 32;
+
+  /** The room for a third instance, and for the serving instance to grow by half, in states. */
+  private static final double PROOF_ROOM = 1.5;
 
   private final Heap heap;
   private final long initialBytes;
@@ -76,21 +83,25 @@ public final class HeapGuard {
     }
     // After the estimate has proved too low, count everything on the heap as state.
     long needed = wasExhausted ? retained : initialBytes + growth;
-    if (retained + needed + reserveBytes > heap.maxBytes()) {
+    if (!fits(retained, needed)) {
       throw noRoom("is not expected to fit");
     }
   }
 
-  /**
-   * Returns whether a third instance is expected to fit beside the two that exist, with room for
-   * the serving instance to grow by half. That counts for the heap and for direct memory.
-   */
+  /** Returns whether the heap and direct memory have {@link #PROOF_ROOM} beside two instances. */
   boolean hasRoomForThird() {
     long used = heap.oldBytes();
     // The snapshot's length says nothing here, because a service may preallocate its pools.
-    long needed = initialBytes + Math.max(0, used - baselineBytes) / 2;
-    return heap.directShare() <= 2 / 3.5
-        && (needed < reserveBytes || used + needed + needed / 2 + reserveBytes <= heap.maxBytes());
+    long state = initialBytes + Math.max(0, used - baselineBytes) / 2;
+    return hasDirectRoom() && (state < reserveBytes || fits(used, (long) (PROOF_ROOM * state)));
+  }
+
+  private boolean hasDirectRoom() {
+    return heap.directShare() <= 2 / (2 + PROOF_ROOM);
+  }
+
+  private boolean fits(long usedBytes, long neededBytes) {
+    return usedBytes + neededBytes + reserveBytes <= heap.maxBytes();
   }
 
   /**
@@ -117,9 +128,25 @@ public final class HeapGuard {
 
   /** Records why the second instance failed. */
   void onFailure(Throwable cause) {
-    // A service may wrap the error.
-    wasExhausted |=
-        cause instanceof OutOfMemoryError || cause.getCause() instanceof OutOfMemoryError;
+    wasExhausted |= isOutOfMemory(cause);
+  }
+
+  /**
+   * Records why a restore failed for which there was room. Running out of memory is then the
+   * snapshot's fault, typically a misread length, unless the memory has really filled up. {@link
+   * #check} detects that for the heap, and this method for direct memory.
+   */
+  void onFailureDespiteRoom(Throwable cause) {
+    try {
+      wasExhausted |= isOutOfMemory(cause) && !hasDirectRoom();
+    } catch (OutOfMemoryError e) {
+      // The restore has left no heap for measuring. The caller must still drop the instance.
+    }
+  }
+
+  /** A service may wrap the error. */
+  private static boolean isOutOfMemory(Throwable cause) {
+    return cause instanceof OutOfMemoryError || cause.getCause() instanceof OutOfMemoryError;
   }
 
   /** Returns whether the latest second instance ran out of memory. */

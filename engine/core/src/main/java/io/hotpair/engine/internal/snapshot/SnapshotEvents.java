@@ -18,6 +18,13 @@ public interface SnapshotEvents {
   /** Called when the state replayed for a snapshot differs from the live state. */
   default void onDivergence(SnapshotDivergenceException divergence) {}
 
+  /** Called when the state of the proof changes, or its decision on pruning. */
+  default void onProofTransition(
+      SnapshotProof.State from,
+      SnapshotProof.State to,
+      SnapshotProof.Pruning pruning,
+      String reason) {}
+
   /** Called when an instance has restored a snapshot, and matched the live state at a record. */
   default void onProven(long sequence) {}
 

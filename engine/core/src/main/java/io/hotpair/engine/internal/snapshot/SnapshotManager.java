@@ -1,9 +1,8 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.internal.snapshot.SnapshotProof.Pruning;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import org.agrona.concurrent.NanoClock;
 
@@ -35,9 +34,6 @@ public final class SnapshotManager {
   /** A snapshot is overdue once the journal has grown by this many intervals since its start. */
   private static final int OVERDUE_INTERVALS = 2;
 
-  /** How often the proof is repeated for a service that frees its instances. */
-  private static final long PROOF_INTERVAL_NS = TimeUnit.HOURS.toNanos(1);
-
   private final SnapshotStore store;
   private final Snapshotter snapshotter;
   private final SnapshotProof proof;
@@ -47,37 +43,22 @@ public final class SnapshotManager {
   private final IntSupplier factor;
   private final SnapshotEvents events;
   private final NanoClock clock;
-  private final Path request;
+  private final RequestFile request;
+  private final Pacer leisurely;
+  private final Pacer unlimited;
   private final Backoff snapshotBackoff = new Backoff();
   private final Backoff retentionBackoff = new Backoff();
   private Goal goal;
   private long lastSequence;
   private long lastBytes;
   private long lastNs;
-  private long provenNs;
   private boolean isRetentionDue = true;
-  private Pruning pruning = Pruning.UNDECIDED;
 
   /** The record at or after which the live state has been asked for a digest, or 0. */
   private long awaitedDigest;
 
   /** Why the latest proof failed. */
   private String proofFailure;
-
-  /**
-   * Whether deleting the request file failed. The leftover file must not trigger snapshots
-   * endlessly.
-   */
-  private boolean isRequestStuck;
-
-  /** Whether retention may rely on the stored snapshots (S3). */
-  private enum Pruning {
-    /** All snapshots are from an earlier launch, which may never have proven them. */
-    UNDECIDED,
-    ALLOWED,
-    /** A proof has failed, and no snapshot has been taken since. */
-    STOPPED
-  }
 
   private enum Purpose {
     /** The snapshot only speeds up the next start. */
@@ -117,7 +98,14 @@ public final class SnapshotManager {
     this.factor = factor;
     this.events = events;
     this.clock = clock;
-    request = store.directory().resolve(REQUEST_NAME);
+    leisurely = snapshotter.guarded.leisurely();
+    unlimited = snapshotter.guarded.unlimited();
+    request =
+        new RequestFile(
+            store.disk(),
+            store.directory().resolve(REQUEST_NAME),
+            store.directory().resolve(FAILED_REQUEST_NAME),
+            why -> events.onNotTaken(lastSequence, why));
     lastSequence = store.newest().sequence();
     lastBytes = source.journal().appendedBytes();
     lastNs = clock.nanoTime();
@@ -130,19 +118,15 @@ public final class SnapshotManager {
     if (goal == null) {
       begin();
     }
-    if (goal == null && !isAwaitingDigest() && pruning == Pruning.UNDECIDED) {
+    if (goal == null && !isAwaitingDigest() && proof.pruning() == Pruning.UNDECIDED) {
       beginProof();
     }
     if (goal != null) {
-      boolean wasWaived = proof.isWaived();
       approach();
-      if (proof.isWaived() && !wasWaived) {
-        events.onProofWaived();
-      }
       count++;
     }
     if (isRetentionDue
-        && pruning == Pruning.ALLOWED
+        && proof.pruning() == Pruning.ALLOWED
         && !retentionBackoff.isWaiting(clock.nanoTime())) {
       isRetentionDue = runRetention();
       count += isRetentionDue ? 0 : 1; // Waiting for a joining replica does not count as work.
@@ -188,17 +172,17 @@ public final class SnapshotManager {
   }
 
   private void begin() {
-    boolean isRequested = isRequested();
+    boolean isRequested = request.isPending();
     // Keep the record while waiting, because a busy node's digest always trails its position.
     long current = isAwaitingDigest() ? awaitedDigest : source.committed();
     awaitedDigest = 0;
     if (proof.hasFailed(source.rules().service())) {
       if (isRequested) {
-        refuseRequest(proofFailure + ". Deploy a build that restores its snapshots");
+        request.refuse(proofFailure + ". Deploy a build that restores its snapshots");
       }
     } else if (current <= lastSequence) {
       if (isRequested) {
-        deleteRequest();
+        request.delete();
       }
     } else if (isRequested) {
       beginAtOrAfter(current, Purpose.REQUESTED);
@@ -229,22 +213,14 @@ public final class SnapshotManager {
     lastNs = clock.nanoTime();
     lastSequence = sequence;
     goal = new Goal(sequence, source.digest(sequence), purpose);
-    if (snapshotter.canRepeatProof() && lastNs - provenNs >= PROOF_INTERVAL_NS) {
-      proof.expire();
+    if (snapshotter.canRepeatProof()) {
+      proof.repeatIfOld();
     }
   }
 
   /** Returns whether a snapshot will begin as soon as the live state has computed a digest. */
   public boolean isAwaitingDigest() {
     return awaitedDigest > 0;
-  }
-
-  private boolean isRequested() {
-    try {
-      return !isRequestStuck && store.disk().exists(request);
-    } catch (OutOfMemoryError e) {
-      return false; // a query can fill the heap for a while, and the request remains
-    }
   }
 
   /** Proves an earlier launch's snapshots, because a quiet node may not take another for long. */
@@ -259,7 +235,9 @@ public final class SnapshotManager {
     } catch (RuntimeException | OutOfMemoryError e) {
       // Retention reports a file that it cannot read.
     }
-    pruning = Thread.currentThread().isInterrupted() ? Pruning.UNDECIDED : Pruning.ALLOWED;
+    if (!Thread.currentThread().isInterrupted()) {
+      proof.allowPruning("there is no stored snapshot to prove");
+    }
   }
 
   private void approach() {
@@ -268,13 +246,7 @@ public final class SnapshotManager {
       if (!now.isRequested()) { // an operator may know better than the estimate
         snapshotter.requireRoom();
       }
-      Snapshotter.Progress progress =
-          snapshotter.follow(now.sequence(), now.liveDigest(), PIECE_RECORDS, urgencyOf(now));
-      if (progress.isProven()) {
-        provenNs = clock.nanoTime();
-        events.onProven(now.sequence());
-      }
-      if (progress.sequence() == now.sequence()) {
+      if (snapshotter.follow(now.sequence(), now.liveDigest(), PIECE_RECORDS, paceOf(now))) {
         finish(now);
       }
     } catch (ProofFailedException e) {
@@ -292,23 +264,23 @@ public final class SnapshotManager {
       snapshotBackoff.onSuccess();
     }
     goal = null;
-    pruning = Pruning.ALLOWED;
     isRetentionDue = true;
-    if (reached.isRequested() || isRequestStuck) {
-      deleteRequest();
+    proof.allowPruning("a replay has reached the newest snapshot");
+    if (reached.isRequested() || request.isStuck()) {
+      request.delete();
     }
   }
 
   private void onNotTaken(Goal failed, Throwable cause) {
     if (cause instanceof SnapshotDivergenceException divergence) {
-      pruning = Pruning.STOPPED;
+      proof.stopPruning("a replay differs from the live state");
       events.onDivergence(divergence);
       onFailure(failed, divergence.getMessage());
     } else if (failed.purpose() == Purpose.PROOF) {
       // Only a mismatch or a failed restore stops pruning. The next snapshot reports a lasting
       // cause.
       goal = null;
-      pruning = Pruning.ALLOWED;
+      proof.allowPruning("the proof could not run: " + SnapshotException.describe(cause));
     } else {
       String why = SnapshotException.describe(cause);
       events.onNotTaken(failed.sequence(), why);
@@ -317,7 +289,6 @@ public final class SnapshotManager {
   }
 
   private void onProofFailed(Goal failed, ProofFailedException failure) {
-    pruning = Pruning.STOPPED;
     if (failed.purpose() == Purpose.PROOF && failure.isOfInheritedFile) {
       // This build may no longer read an older snapshot's format. The next snapshot decides.
       events.onProofPostponed(failure);
@@ -341,18 +312,17 @@ public final class SnapshotManager {
    * Call this after the background thread has ended.
    */
   public boolean allowsLastSnapshot() {
-    return pruning != Pruning.STOPPED && (goal == null || proof.isDone(source.rules().service()));
+    return proof.pruning() != Pruning.STOPPED
+        && (goal == null || proof.isSettledFor(source.rules().service()));
   }
 
   /** A replay that kept to its share could fall behind for good, until the disk is full (L3). */
-  private Snapshotter.Urgency urgencyOf(Goal now) {
+  private Pacer paceOf(Goal now) {
     long bytes = source.journal().appendedBytes() - lastBytes;
     if (schedule.isDue(target() - lastSequence, bytes, 0, OVERDUE_INTERVALS * factor.getAsInt())) {
-      return Snapshotter.Urgency.OVERDUE;
+      return unlimited;
     }
-    return now.purpose() != Purpose.OPTIONAL || isUrgent()
-        ? Snapshotter.Urgency.DUE
-        : Snapshotter.Urgency.OPTIONAL;
+    return now.purpose() != Purpose.OPTIONAL || isUrgent() ? snapshotter.guarded : leisurely;
   }
 
   private void onFailure(Goal failed, String why) {
@@ -360,30 +330,7 @@ public final class SnapshotManager {
     snapshotBackoff.onFailure(clock.nanoTime());
     lastSequence = store.newest().sequence();
     if (failed.isRequested()) {
-      refuseRequest(why);
-    }
-  }
-
-  private void refuseRequest(String why) {
-    try {
-      store.disk().replace(request, why);
-    } catch (IOException e) {
-      // The disk may be full. The event log has the reason, too.
-    }
-    try {
-      store.disk().rename(request, request.resolveSibling(FAILED_REQUEST_NAME));
-    } catch (IOException e) {
-      deleteRequest();
-    }
-  }
-
-  private void deleteRequest() {
-    try {
-      store.disk().delete(request);
-      isRequestStuck = false;
-    } catch (IOException e) {
-      isRequestStuck = true;
-      events.onNotTaken(lastSequence, request + " cannot be deleted: " + e);
+      request.refuse(why);
     }
   }
 

@@ -2,54 +2,101 @@ package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.model.RulesFeature;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.agrona.concurrent.NanoClock;
 
 /**
- * Tracks whether this launch has proven that the service restores its snapshots (S3).
+ * The state machine that proves that the service restores its snapshots, and decides whether the
+ * node may prune (S3).
  *
  * <p>Halfway to a snapshot, the second instance writes a <i>trial snapshot</i> and is discarded. A
  * fresh instance restores the trial, replays the other half, and must reproduce the live digests.
  * Only that instance writes the real snapshot. Records therefore follow the trial even in a quiet
  * cluster, and a faulty snapshot never reaches a restart, a joining replica or a backup.
  *
- * <p>{@link Snapshotter} does this work. Not thread-safe.
+ * <pre>
+ * DUE --> PLANNED --> TESTING --> PROVEN
+ *            |           |------> INCONCLUSIVE --> PLANNED
+ *            |           |------> FAILED
+ *            '-----------'------> WAIVED
+ * </pre>
+ *
+ * <p>An interrupted proof returns to DUE, and so does any state under a new service version. A
+ * mismatch that shows after the proof also leads to FAILED.
+ *
+ * <p>{@link SnapshotManager} schedules the work and {@link Snapshotter} does it. Both report to
+ * this class, where only {@link #transition} changes the state. Not thread-safe.
  */
-final class SnapshotProof {
+public final class SnapshotProof {
   /** A sequence number that no replay reaches. */
-  static final long NEVER = Long.MAX_VALUE;
+  private static final long NEVER = Long.MAX_VALUE;
 
   /** Bounds the instances that a nearly idle service leaks. */
   private static final int MAX_TRIALS = 3;
 
-  private enum State {
+  private static final long REPEAT_INTERVAL_NS = TimeUnit.HOURS.toNanos(1);
+
+  /** How far the proof of the current service version has come. */
+  public enum State {
     /** The next snapshot needs a proof. */
     DUE,
-    /** The instance is on its way to the trial. */
+    /** The second instance is replaying up to the trial. */
     PLANNED,
     /** A fresh instance restores the trial, or replays what follows. */
     TESTING,
-    /**
-     * The trial was restored, but no operation followed it. That shows little, because any service
-     * restores an empty state. The next operations get another trial.
-     */
+    /** The fresh instance has matched the live state. */
+    PROVEN,
+    /** No operation followed the trial, which shows little. The next operations get another. */
     INCONCLUSIVE,
-    /** The heap had no room for the proof. */
+    /** The node lacks the memory for a proof, and takes snapshots without one. */
     WAIVED,
-    DONE
+    /** The node takes no snapshots. It does not retry, because a retry could pass by chance. */
+    FAILED
   }
 
+  /**
+   * Whether retention may rely on the stored snapshots. This outlasts a {@link State}: a suspect
+   * snapshot is still on disk while the next proof runs.
+   */
+  public enum Pruning {
+    /** All snapshots are from an earlier launch, which may never have proven them. */
+    UNDECIDED,
+    ALLOWED,
+    /** An instance has failed or differed, and no snapshot has been taken since. */
+    STOPPED
+  }
+
+  private final SnapshotEvents events;
+  private final NanoClock clock;
   private State state = State.DUE;
+  private Pruning pruning = Pruning.UNDECIDED;
 
   /** The service version to which the state refers. */
   private int version;
 
+  private int failedVersion;
   private int trials;
   private long trialAt;
-  private int triedVersion;
-  private int failedVersion;
+  private long passedNs;
 
-  /** The first snapshot that this launch has written under {@link #triedVersion}. */
+  /** The first snapshot that this launch has written since it began to test a service version. */
   private long firstOwn = NEVER;
+
+  public SnapshotProof(SnapshotEvents events, NanoClock clock) {
+    this.events = events;
+    this.clock = clock;
+  }
+
+  private void transition(State next, Pruning nextPruning, String reason) {
+    if (next == state && nextPruning == pruning) {
+      return;
+    }
+    State previous = state;
+    state = next;
+    pruning = nextPruning;
+    events.onProofTransition(previous, next, nextPruning, reason);
+  }
 
   /**
    * Returns the record after which an instance must write the trial, or {@link #NEVER}.
@@ -59,86 +106,92 @@ final class SnapshotProof {
   long plan(ShadowState instance, long goal, RuleVersions live, LongSupplier halfway) {
     if (instance.serviceVersion() > version) {
       version = instance.serviceVersion();
-      state = State.DUE;
       trials = 0;
+      transition(State.DUE, pruning, "a new service version is active");
     }
-    int rules = instance.state().rules().hotpair();
-    // An upgraded cluster is proven from rules version 8 on. Before, a correct snapshot can lack
-    // what is left in the service's buffers (S1). A new cluster goes straight from version 1 to 8.
-    boolean isUpgrading =
-        rules > RuleVersions.FIRST.hotpair() && !RulesFeature.BUFFERS_ARE_CLEAN.isIn(rules);
-    if (isUpgrading || instance.serviceVersion() < version || hasFailed(version)) {
+    RuleVersions rules = instance.state().rules();
+    if (rules.service() < version || isUpgrading(rules)) {
       return NEVER;
     }
-    boolean isCurrent = rules >= live.hotpair();
-    if (isCurrent
-        && instance.hasAppliedOperation()
-        && (state == State.DUE || state == State.INCONCLUSIVE)) {
-      state = State.PLANNED;
+    boolean isWorthTesting = rules.hotpair() >= live.hotpair() && instance.hasAppliedOperation();
+    if (isWorthTesting && (state == State.DUE || state == State.INCONCLUSIVE)) {
       trialAt = halfway.getAsLong();
+      transition(State.PLANNED, pruning, "the trial follows record " + trialAt);
     }
     return switch (state) {
-      case DUE -> goal;
+      case DUE -> goal; // Even an idle cluster stores no snapshot without a trial.
       case PLANNED -> trialAt;
-      case TESTING, INCONCLUSIVE, WAIVED, DONE -> NEVER;
+      case TESTING, PROVEN, INCONCLUSIVE, WAIVED, FAILED -> NEVER;
     };
   }
 
-  void onTrialWritten() {
-    state = State.TESTING;
-    trials++;
-    if (triedVersion != version) {
-      triedVersion = version;
-      firstOwn = NEVER;
-    }
+  /**
+   * Before rules version 8, a correct snapshot can lack what is left in the service's buffers (S1).
+   * A new cluster skips those versions.
+   */
+  private static boolean isUpgrading(RuleVersions rules) {
+    return rules.hotpair() > RuleVersions.FIRST.hotpair()
+        && !RulesFeature.BUFFERS_ARE_CLEAN.isIn(rules);
   }
 
-  /** Called when an instance has matched the digest at its goal. Returns true if a trial passed. */
-  boolean onGoalReached(ShadowState instance) {
-    if (state != State.TESTING) {
-      return false;
+  void onTrialWritten() {
+    if (trials++ == 0) {
+      firstOwn = NEVER;
     }
-    state =
-        instance.hasAppliedOperation() || trials >= MAX_TRIALS ? State.DONE : State.INCONCLUSIVE;
-    return true;
+    transition(State.TESTING, pruning, "the trial is written");
+  }
+
+  /** Called when an instance has matched the live digest at its goal. */
+  void onGoalReached(ShadowState instance) {
+    if (state == State.TESTING) {
+      passedNs = clock.nanoTime();
+      boolean isFinal = instance.hasAppliedOperation() || trials >= MAX_TRIALS;
+      transition(isFinal ? State.PROVEN : State.INCONCLUSIVE, pruning, "the digests match");
+      events.onProven(instance.sequence());
+    }
   }
 
   /**
-   * Called when the instance is gone. An unfinished proof is repeated, unless the fresh instance
-   * lacked heap. Restoring can need more heap than replaying, so a node that insisted on the proof
-   * might never take a snapshot.
+   * Repeats an unfinished proof, unless the fresh instance lacked memory. Restoring can need more
+   * memory than replaying, so a node that insisted on the proof might never take a snapshot.
    */
-  void onInstanceLost(boolean isHeapExhausted) {
-    if (state == State.PLANNED || state == State.TESTING) {
-      state = state == State.TESTING && isHeapExhausted ? State.WAIVED : State.DUE;
+  void onInstanceLost(boolean lackedMemory) {
+    if (state == State.TESTING && lackedMemory) {
+      waive("the fresh instance ran out of memory");
+    } else if (state == State.PLANNED || state == State.TESTING) {
+      transition(State.DUE, pruning, "the instance was discarded");
     }
   }
 
-  /** Called instead of {@link #onTrialWritten} if a fresh instance would not fit in the heap. */
-  void waive() {
-    state = State.WAIVED;
+  void waive(String reason) {
+    transition(State.WAIVED, pruning, reason);
+    events.onProofWaived();
   }
 
-  boolean isWaived() {
-    return state == State.WAIVED;
-  }
-
-  /** Makes the next snapshot repeat a completed proof. */
-  void expire() {
-    state = state == State.DONE || isWaived() ? State.DUE : state;
-  }
-
-  boolean isDone(int serviceVersion) {
-    return (state == State.DONE || isWaived()) && version == serviceVersion;
-  }
-
-  void onFailed(int serviceVersion) {
+  /**
+   * Called when an instance has failed or differed after it was given a snapshot of this launch.
+   */
+  void onOwnSnapshotFaulty(int serviceVersion) {
     failedVersion = Math.max(failedVersion, serviceVersion);
+    transition(
+        hasFailed(version) ? State.FAILED : state,
+        Pruning.STOPPED,
+        "the snapshots of service version " + serviceVersion + " are faulty");
   }
 
-  /** A failure is final for this launch, because a second attempt could pass by chance. */
-  boolean hasFailed(int serviceVersion) {
-    return serviceVersion <= failedVersion;
+  void stopPruning(String reason) {
+    transition(state, Pruning.STOPPED, reason);
+  }
+
+  void allowPruning(String reason) {
+    transition(state, Pruning.ALLOWED, reason);
+  }
+
+  /** Call this only for a service that frees its instances, because each proof discards one. */
+  void repeatIfOld() {
+    if (isSettled() && clock.nanoTime() - passedNs >= REPEAT_INTERVAL_NS) {
+      transition(State.DUE, pruning, "no proof has passed for an hour");
+    }
   }
 
   void onSnapshotWritten(long sequence) {
@@ -148,6 +201,24 @@ final class SnapshotProof {
   /** Called when the live state has been replaced by a snapshot from the primary. */
   void onInstalled() {
     firstOwn = NEVER;
+    onInstanceLost(false);
+  }
+
+  Pruning pruning() {
+    return pruning;
+  }
+
+  /** Returns whether snapshots of a service version need no further trial. */
+  boolean isSettledFor(int serviceVersion) {
+    return isSettled() && version == serviceVersion;
+  }
+
+  private boolean isSettled() {
+    return state == State.PROVEN || state == State.WAIVED;
+  }
+
+  boolean hasFailed(int serviceVersion) {
+    return serviceVersion <= failedVersion;
   }
 
   /** Returns whether a snapshot was written on the strength of this launch's latest proof. */

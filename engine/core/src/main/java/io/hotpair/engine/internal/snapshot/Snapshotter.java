@@ -1,6 +1,5 @@
 package io.hotpair.engine.internal.snapshot;
 
-import io.hotpair.engine.internal.host.OutOfMemory;
 import io.hotpair.engine.kernel.state.CorruptSnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
@@ -9,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Takes snapshots in the background. Replays the node's own journal into a second service instance,
@@ -20,14 +18,15 @@ import java.util.stream.Stream;
 public final class Snapshotter {
   final SnapshotStore store;
   final JournalSource source;
+  final SnapshotProof proof;
+
+  /** The pacer for all work on the second instance. It also checks the heap. */
+  final Pacer guarded;
+
   private final Subject subject;
   private final Pacer pacer;
-  private final Pacer guarded;
-  private final Pacer leisurely;
-  private final Pacer unlimited;
   private final HeapGuard heap;
   private final SnapshotInstance instance;
-  final SnapshotProof proof = new SnapshotProof();
 
   /** The snapshot from which the instance started, or null if it started empty. */
   private Origin origin;
@@ -37,27 +36,24 @@ public final class Snapshotter {
 
   private long goalDigest;
 
-  /** Whether a trial is being restored in a heap that has ample room for that. */
-  private boolean isRestoringWithRoom;
-
   private volatile CorruptSnapshotException corruption;
   private long replayed;
   private long replayNs;
 
-  /** {@code isOwn} is true if this launch wrote the snapshot, under a proof or for a proof. */
-  private record Origin(long sequence, int serviceVersion, boolean isOwn) {}
+  /**
+   * A snapshot that an instance was given.
+   *
+   * @param isOwn whether this launch wrote it. Another build may have written any other snapshot.
+   * @param hadRoom whether it is a trial for which {@link HeapGuard#hasRoomForThird} held
+   */
+  private record Origin(long sequence, int serviceVersion, boolean isOwn, boolean hadRoom) {
+    static Origin ofTrial(SnapshotFile file, boolean hadRoom) {
+      return new Origin(file.sequence(), file.rules().service(), true, hadRoom);
+    }
 
-  /** The record that a replay has reached, and whether a proof has passed there. */
-  record Progress(long sequence, boolean isProven) {}
-
-  /** How much of a core the replay for a snapshot may use. */
-  public enum Urgency {
-    /** A part of the pacer's share. */
-    OPTIONAL,
-    /** The pacer's share. */
-    DUE,
-    /** As much as it can get, because the journal grows faster than that share can follow. */
-    OVERDUE
+    static Origin ofStored(SnapshotFile file, boolean isOwn) {
+      return new Origin(file.sequence(), file.rules().service(), isOwn, false);
+    }
   }
 
   /**
@@ -86,16 +82,20 @@ public final class Snapshotter {
    * @param heap a guard that was created before the serving instance had any state
    */
   public Snapshotter(
-      SnapshotStore store, JournalSource source, Subject subject, Pacer pacer, HeapGuard heap) {
+      SnapshotStore store,
+      JournalSource source,
+      Subject subject,
+      Pacer pacer,
+      HeapGuard heap,
+      SnapshotProof proof) {
     this.store = store;
     this.source = source;
     this.subject = subject;
     this.pacer = pacer;
     this.heap = heap;
+    this.proof = proof;
     instance = new SnapshotInstance(heap);
     guarded = pacer.checking(heap::check);
-    leisurely = guarded.leisurely();
-    unlimited = guarded.unlimited();
   }
 
   /**
@@ -115,21 +115,21 @@ public final class Snapshotter {
    * Advances the second service instance towards {@code sequence}, by at most {@code most} records.
    *
    * @param liveDigest the live digest after that record, or {@link JournalSource#NO_DIGEST}
+   * @param pace {@link #guarded}, or a pacer that is derived from it
+   * @return whether the instance has reached {@code sequence}
    * @throws ProofFailedException if an instance that started from a snapshot fails or differs
    * @throws SnapshotDivergenceException if an instance that started empty differs
    * @throws SnapshotException if the journal ends too early; the next call starts over
    * @throws io.hotpair.journal.JournalException if the journal cannot be read
    */
-  Progress follow(long sequence, long liveDigest, long most, Urgency urgency) {
-    Pacer pace =
-        switch (urgency) {
-          case OPTIONAL -> leisurely;
-          case DUE -> guarded;
-          case OVERDUE -> unlimited;
-        };
+  boolean follow(long sequence, long liveDigest, long most, Pacer pace) {
     try {
-      long reached = advance(sequence, liveDigest, most, pace);
-      return new Progress(reached, reached == sequence && proof.onGoalReached(instance.get()));
+      advance(sequence, liveDigest, most, pace);
+      if (position() < sequence) {
+        return false;
+      }
+      proof.onGoalReached(instance.get());
+      return true;
     } catch (Throwable e) {
       onFailure(e);
       throw e;
@@ -139,7 +139,7 @@ public final class Snapshotter {
   }
 
   /** No local variable refers to the instance here, because a proof replaces the instance. */
-  private long advance(long sequence, long liveDigest, long most, Pacer pace) {
+  private void advance(long sequence, long liveDigest, long most, Pacer pace) {
     long startNs = System.nanoTime();
     if (sequence != goal || liveDigest != JournalSource.NO_DIGEST) {
       goal = sequence;
@@ -161,7 +161,6 @@ public final class Snapshotter {
     }
     replayed += to - from;
     replayNs += System.nanoTime() - startNs;
-    return to;
   }
 
   private long position() {
@@ -183,12 +182,13 @@ public final class Snapshotter {
     // A gauge or a thread may keep the old instance's state in memory. Both nodes would then run
     // out of it, and only a full garbage collection could tell beforehand.
     if (!hasRoom && !instance.freesItself()) {
-      proof.waive();
+      proof.waive("there is no room for a fresh instance");
       return;
     }
     SnapshotHeader header = instance.get().header(subject.cluster());
-    Path trial = store.writeDraft(header, instance.get().state(), pace);
+    Path draft = store.writeDraft(header, instance.get().state(), pace);
     try {
+      SnapshotFile trial = store.verify(draft, pace);
       // A young cluster has no live digest yet, so this instance stands in for the live state.
       if (goalDigest == JournalSource.NO_DIGEST) {
         while (position() < goal) {
@@ -199,11 +199,10 @@ public final class Snapshotter {
       instance.discard();
       proof.onTrialWritten();
       createInstance();
-      isRestoringWithRoom = hasRoom;
-      restore(store.verify(trial, pace), true, pace);
-      isRestoringWithRoom = false;
+      origin = Origin.ofTrial(trial, hasRoom);
+      instance.get().restore(trial, pace);
     } finally {
-      store.deleteQuietly(trial);
+      store.deleteQuietly(draft);
     }
   }
 
@@ -264,7 +263,8 @@ public final class Snapshotter {
       createInstance();
       SnapshotFile base = newestBeforeGoal();
       if (base != null) {
-        restore(base, proof.isOwn(base.sequence()), guarded);
+        origin = Origin.ofStored(base, proof.isOwn(base.sequence()));
+        instance.get().restore(base, guarded);
       }
     }
     if (position() + 1 < source.journal().firstSequence()) {
@@ -286,11 +286,6 @@ public final class Snapshotter {
       factory.sharedState().check(instance.get().service());
     }
     heap.check();
-  }
-
-  private void restore(SnapshotFile snapshot, boolean isOwn, Pacer pace) {
-    origin = new Origin(snapshot.sequence(), snapshot.rules().service(), isOwn);
-    instance.get().restore(snapshot, pace);
   }
 
   /** Returns the newest intact snapshot from which a replay can reach the goal, or null. */
@@ -344,37 +339,34 @@ public final class Snapshotter {
    * @throws ProofFailedException if the failure speaks against the instance's snapshot
    */
   private void onFailure(Throwable cause) {
-    // A misread length typically ends in an allocation that no heap could satisfy.
-    if (!isRestoringWithRoom || isOutOfOtherMemory(cause)) {
+    boolean isInRestore = instance.get() != null && instance.get().isRestoring();
+    if (isInRestore && origin.hadRoom()) {
+      heap.onFailureDespiteRoom(cause);
+    } else {
       heap.onFailure(cause);
     }
-    isRestoringWithRoom = false;
-    boolean isOfSnapshot =
-        origin != null
-            && instance.get() != null
-            && !heap.wasExhausted()
-            && !Thread.currentThread().isInterrupted()
-            && (cause instanceof SnapshotDivergenceException
-                || instance.get().isFailureOfService(cause));
-    boolean isInRestore = isOfSnapshot && instance.get().isRestoring();
+    boolean isFaultOfSnapshot = isFaultOfSnapshot(cause);
+    forget(); // Free the memory before anything is logged.
+    if (isFaultOfSnapshot && origin.isOwn()) {
+      proof.onOwnSnapshotFaulty(origin.serviceVersion());
+    } else if (isFaultOfSnapshot) {
+      proof.stopPruning("a snapshot from another launch or node is suspect");
+    }
     proof.onInstanceLost(heap.wasExhausted());
-    forget();
-    if (isOfSnapshot) {
-      // A snapshot from another launch or node may be from another build.
-      if (origin.isOwn()) {
-        proof.onFailed(origin.serviceVersion());
-      }
+    if (isFaultOfSnapshot) {
       throw new ProofFailedException(origin.sequence(), isInRestore && !origin.isOwn(), cause);
     }
   }
 
-  private static boolean isOutOfOtherMemory(Throwable cause) {
-    return Stream.of(cause, cause.getCause())
-        .anyMatch(
-            each ->
-                each instanceof OutOfMemoryError error
-                    && OutOfMemory.of(error) != OutOfMemory.HEAP
-                    && !String.valueOf(error.getMessage()).startsWith("Requested array size"));
+  /** A lack of memory, a shutdown and a disk error say nothing about the snapshot. */
+  private boolean isFaultOfSnapshot(Throwable cause) {
+    if (origin == null || instance.get() == null) {
+      return false;
+    }
+    if (heap.wasExhausted() || Thread.currentThread().isInterrupted()) {
+      return false;
+    }
+    return cause instanceof SnapshotDivergenceException || instance.get().isFailureOfService(cause);
   }
 
   /** See {@link SnapshotInstance#keepAlive}. */
@@ -393,7 +385,6 @@ public final class Snapshotter {
    */
   public void forget() {
     instance.discard();
-    proof.onInstanceLost(false);
     replayed = 0;
     replayNs = 0;
   }

@@ -5,6 +5,7 @@ import io.hotpair.engine.internal.adapter.AdapterLog;
 import io.hotpair.engine.internal.snapshot.ProofFailedException;
 import io.hotpair.engine.internal.snapshot.SnapshotDivergenceException;
 import io.hotpair.engine.internal.snapshot.SnapshotEvents;
+import io.hotpair.engine.internal.snapshot.SnapshotProof;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +41,24 @@ record LoggedSnapshotEvents(AdapterLog log, StorageHealth health) implements Sna
   public void onNotTaken(long sequence, String why) {
     log.event("snapshotFailed", "sequence", sequence, "message", why);
     health.onSnapshotFailed(why);
+  }
+
+  @Override
+  public void onProofTransition(
+      SnapshotProof.State from,
+      SnapshotProof.State to,
+      SnapshotProof.Pruning pruning,
+      String reason) {
+    log.event(
+        "snapshotProofState",
+        "from",
+        from.name(),
+        "to",
+        to.name(),
+        "pruning",
+        pruning.name(),
+        "reason",
+        reason);
   }
 
   @Override

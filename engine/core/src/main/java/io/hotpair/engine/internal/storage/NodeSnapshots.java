@@ -13,6 +13,7 @@ import io.hotpair.engine.internal.snapshot.Retention;
 import io.hotpair.engine.internal.snapshot.SnapshotEvents;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotManager;
+import io.hotpair.engine.internal.snapshot.SnapshotProof;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
 import io.hotpair.engine.internal.threads.Pulse;
@@ -156,7 +157,14 @@ public final class NodeSnapshots implements AutoCloseable {
     }
 
     var subject = new Snapshotter.Subject(factory, cluster, plan.sessionWindow());
-    snapshotter = new Snapshotter(store, new LiveJournal(journal, node), subject, pacer, heap);
+    snapshotter =
+        new Snapshotter(
+            store,
+            new LiveJournal(journal, node),
+            subject,
+            pacer,
+            heap,
+            new SnapshotProof(events, clock));
     keeper =
         new SnapshotManager(
             snapshotter,

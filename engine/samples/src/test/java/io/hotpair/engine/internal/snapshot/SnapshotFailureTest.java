@@ -69,7 +69,8 @@ class SnapshotFailureTest implements SnapshotEvents {
     HeapGuard heap = new HeapGuard(new FakeHeap(), 0);
     keeper =
         new SnapshotManager(
-            new Snapshotter(store, node, subject, Pacer.none(), heap),
+            new Snapshotter(
+                store, node, subject, Pacer.none(), heap, new SnapshotProof(this, () -> nowNs)),
             new Retention(store, node.journal(), 1, this::heldFrom, Pacer.none(), this),
             new SnapshotSchedule(INTERVAL_RECORDS, 0, 0, 0, 1),
             () -> 1,

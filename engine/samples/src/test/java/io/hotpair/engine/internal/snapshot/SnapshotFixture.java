@@ -69,7 +69,13 @@ final class SnapshotFixture implements AutoCloseable, JournalSource {
 
   Snapshotter snapshotter(Supplier<ReplicatedService> services, Pacer pacer) {
     var subject = new Snapshotter.Subject(services, "test", WINDOW);
-    return new Snapshotter(store, this, subject, pacer, new HeapGuard(JvmHeap.INSTANCE, 0));
+    return new Snapshotter(
+        store,
+        this,
+        subject,
+        pacer,
+        new HeapGuard(JvmHeap.INSTANCE, 0),
+        new SnapshotProof(SnapshotEvents.NONE, System::nanoTime));
   }
 
   /**

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.agrona.MutableDirectBuffer;
@@ -41,7 +42,13 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
 
   private static final long MIB = 1 << 20;
 
-  private record FixedHeap(long maxBytes, long usedBytes, long retainedBytes) implements Heap {}
+  private record FixedHeap(long maxBytes, long usedBytes, long retainedBytes, DoubleSupplier direct)
+      implements Heap {
+    @Override
+    public double directShare() {
+      return direct.getAsDouble();
+    }
+  }
 
   private enum Mistake {
     NONE,
@@ -55,6 +62,7 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
   @TempDir private Path directory;
   private final List<String> events = new ArrayList<>();
   private final List<WeakReference<Counter>> instances = new ArrayList<>();
+  private final List<String> transitions = new ArrayList<>();
   private SnapshotFixture node;
   private SnapshotManager manager;
   private Mistake mistake = Mistake.NONE;
@@ -66,6 +74,7 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
 
   private long instanceBytes;
   private long usedBytes;
+  private DoubleSupplier directShare = () -> 0;
   private boolean leavesBytesUnwritten;
   private ShadowState live;
   private boolean hasLiveDigests = true;
@@ -97,10 +106,18 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
         };
     node.store.prepare();
     var subject = new Snapshotter.Subject(tracked, "test", SnapshotFixture.WINDOW);
-    HeapGuard heap = new HeapGuard(new FixedHeap(100 * MIB, usedBytes, 0), instanceBytes);
+    HeapGuard heap =
+        new HeapGuard(
+            new FixedHeap(100 * MIB, usedBytes, 0, () -> directShare.getAsDouble()), instanceBytes);
     manager =
         new SnapshotManager(
-            new Snapshotter(node.store, this, subject, Pacer.none(), heap),
+            new Snapshotter(
+                node.store,
+                this,
+                subject,
+                Pacer.none(),
+                heap,
+                new SnapshotProof(this, () -> nowNs)),
             new Retention(node.store, node.journal(), 1, () -> Long.MAX_VALUE, Pacer.none(), this),
             new SnapshotSchedule(RECORDS, 0, 0, 0, 1),
             () -> 1,
@@ -242,6 +259,17 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
     node.maker.rules(ReplicatedState.RULES, 2);
     appendAndWork();
     assertEquals(List.of("proof failed", "proven", "taken"), events);
+    assertEquals(
+        List.of(
+            "PLANNED UNDECIDED",
+            "TESTING UNDECIDED",
+            "FAILED STOPPED",
+            "DUE STOPPED",
+            "PLANNED STOPPED",
+            "TESTING STOPPED",
+            "PROVEN STOPPED",
+            "PROVEN ALLOWED"),
+        transitions);
     assertEquals(2001, node.firstSequence());
   }
 
@@ -267,7 +295,7 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
     appendAndWork();
     assertTrue(manager.allowsLastSnapshot());
     work();
-    assertEquals(List.of("not taken", "waived", "taken"), events);
+    assertEquals(List.of("waived", "not taken", "taken"), events);
     assertEquals(1001, node.firstSequence());
   }
 
@@ -278,12 +306,14 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
     return services;
   }
 
-  @Test
-  void shouldFailTheProofIfARestoreExhaustsAnAmpleHeap() {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"Java heap space", "Cannot reserve 2000000000 bytes of direct buffer memory"})
+  void shouldFailTheProofIfARestoreExhaustsAmpleMemory(String message) {
     launch(Mistake.NONE);
     onRead =
         () -> {
-          throw new OutOfMemoryError("Java heap space");
+          throw new OutOfMemoryError(message);
         };
     appendAndWork();
     appendAndWork();
@@ -292,15 +322,32 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
   }
 
   @Test
+  void shouldFailTheProofIfARestoreLeavesNoHeapForMeasuring() {
+    launch(Mistake.NONE, Freeing::new);
+    onRead =
+        () -> {
+          directShare =
+              () -> {
+                throw new OutOfMemoryError();
+              };
+          throw new OutOfMemoryError();
+        };
+    appendAndWork();
+    assertEquals(List.of("proof failed"), events);
+    assertEquals(2, discarded);
+  }
+
+  @Test
   void shouldNotBlameTheServiceForALackOfDirectMemory() {
     launch(Mistake.NONE);
     onRead =
         () -> {
+          directShare = () -> 1;
           throw new OutOfMemoryError("Cannot reserve 9 bytes of direct buffer memory");
         };
     appendAndWork();
     work();
-    assertEquals(List.of("not taken", "waived", "taken"), events);
+    assertEquals(List.of("waived", "not taken", "taken"), events);
   }
 
   @ParameterizedTest
@@ -415,6 +462,15 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
   @Override
   public void onNotTaken(long sequence, String why) {
     events.add("not taken");
+  }
+
+  @Override
+  public void onProofTransition(
+      SnapshotProof.State from,
+      SnapshotProof.State to,
+      SnapshotProof.Pruning pruning,
+      String reason) {
+    transitions.add(to + " " + pruning);
   }
 
   @Override

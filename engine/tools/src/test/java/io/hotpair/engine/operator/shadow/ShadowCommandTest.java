@@ -10,6 +10,8 @@ import io.hotpair.engine.internal.snapshot.HeapGuard;
 import io.hotpair.engine.internal.snapshot.JournalSource;
 import io.hotpair.engine.internal.snapshot.JvmHeap;
 import io.hotpair.engine.internal.snapshot.Pacer;
+import io.hotpair.engine.internal.snapshot.SnapshotEvents;
+import io.hotpair.engine.internal.snapshot.SnapshotProof;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
 import io.hotpair.engine.kernel.model.RuleVersions;
@@ -71,7 +73,8 @@ class ShadowCommandTest {
               new Recorded(maker.journal()),
               subject,
               Pacer.none(),
-              new HeapGuard(JvmHeap.INSTANCE, 0))
+              new HeapGuard(JvmHeap.INSTANCE, 0),
+              new SnapshotProof(SnapshotEvents.NONE, System::nanoTime))
           .take(sequence);
     }
   }
