@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
@@ -56,6 +57,9 @@ class FullHeapIT {
   public static final class Leak implements EmptySnapshots {
     /** Static, so that closing the replica frees nothing. */
     private static final AtomicReference<Object[]> KEPT = new AtomicReference<>();
+
+    /** Another thread can fail first. The leak must not refill the heap after that. */
+    private static final AtomicBoolean IS_LEAKING = new AtomicBoolean(true);
 
     @Override
     public int onOperation(Operation operation, MutableDirectBuffer answer) {
@@ -87,8 +91,14 @@ class FullHeapIT {
     }
 
     private static void fill() {
-      while (true) {
-        KEPT.set(new Object[] {KEPT.get()});
+      try {
+        while (IS_LEAKING.get()) {
+          KEPT.set(new Object[] {KEPT.get()});
+        }
+      } finally {
+        if (!IS_LEAKING.get()) {
+          KEPT.set(null);
+        }
       }
     }
   }
@@ -102,10 +112,12 @@ class FullHeapIT {
               .serviceFactory(Leak::new)
               .failureHandler(
                   cause -> {
+                    Leak.IS_LEAKING.set(false);
                     Leak.KEPT.set(null);
                     failure.set(cause);
                   });
-      Leak.KEPT.set(null); // links the handler's call while there is room
+      Leak.KEPT.set(null); // links the handler's calls while there is room
+      Leak.IS_LEAKING.set(true);
       try (Replica replica = Replica.launch(context)) {
         while (failure.get() == null) {
           LockSupport.parkNanos(10_000_000);
