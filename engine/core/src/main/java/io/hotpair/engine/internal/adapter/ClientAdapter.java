@@ -8,6 +8,7 @@ import io.hotpair.transport.message.IngressHandler;
 import io.hotpair.transport.message.PositionQuery;
 import io.hotpair.transport.sbe.ConfirmDecoder;
 import io.hotpair.transport.sbe.FollowDecoder;
+import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
@@ -61,11 +62,19 @@ final class ClientAdapter implements IngressHandler {
   @Override
   public boolean onOffer(
       long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
-    // A node that cannot commit must not tell an idle client that all is well.
-    boolean isMisleading = clientSequence == PROBE && node.sharedRole().isMemberSilent();
-    return isIgnored(sessionId)
-        || isMisleading
-        || node.ingress().onOffer(sessionId, clientSequence, buffer, offset, length);
+    if (isIgnored(sessionId)) {
+      return true;
+    }
+    if (clientSequence == PROBE) {
+      if (node.sharedRole().isMemberSilent()) {
+        return true; // A node that cannot commit must not tell an idle client that all is well.
+      }
+      // A probe without the number of its client's last answer is an ordinary duplicate.
+      if (length == Long.BYTES) {
+        return node.ingress().onProbe(sessionId, buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN));
+      }
+    }
+    return node.ingress().onOffer(sessionId, clientSequence, buffer, offset, length);
   }
 
   @Override

@@ -425,7 +425,7 @@ public final class Node implements AutoCloseable {
    */
   public int pollIngress(IntUnaryOperator clients, int limit) {
     boolean isStopped = sharedRole.isIntakeStopped() && protocol.isSequencing();
-    ingress.pauseIntake(isStopped ? egress.notifier() : null);
+    ingress.pauseIntake(isStopped);
     boolean isTaking = pipeline.isReplayed() && (isStopped || ingress.onDuty());
     boolean isFollowing = pipeline.isReplayed() && sharedRole.isConnected();
     // Links continue while intake is paused, because a cycle of links would otherwise deadlock.

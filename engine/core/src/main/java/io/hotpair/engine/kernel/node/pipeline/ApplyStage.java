@@ -10,6 +10,7 @@ import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
+import io.hotpair.engine.kernel.node.ring.RefusalCause;
 import io.hotpair.engine.kernel.node.ring.RingSlot;
 import io.hotpair.engine.kernel.node.sessions.Egress;
 import io.hotpair.engine.kernel.node.sessions.QueryHandler;
@@ -295,8 +296,8 @@ public final class ApplyStage {
         SessionOpenedDecoder.BLOCK_LENGTH,
         SessionOpenedDecoder.SCHEMA_VERSION);
     int streamId = sessionOpened.responseStreamId();
-    boolean isAtLimit = slot.clientSequence() == 1; // see SlotPublisher.refusal
-    egress.onRefused(slot.sessionId(), isAtLimit, streamId, sessionOpened.responseChannel());
+    RefusalCause cause = RefusalCause.of(slot);
+    egress.onRefused(slot.sessionId(), cause, streamId, sessionOpened.responseChannel());
   }
 
   /** Returns the timestamp of the last applied record. Call this on the apply thread. */

@@ -79,12 +79,11 @@ public final class SlotPublisher {
 
   /**
    * Publishes a local request to refuse a client's session. If the ring is full, the request is
-   * dropped and the client asks again. The slot's client sequence is 1 if the cause is the session
-   * limit, and 0 if it is a lack of resources.
+   * dropped and the client asks again.
    */
   public void refusal(
-      long sessionId, boolean isAtLimit, int responseStreamId, String responseChannel) {
-    session(SlotState.LOCAL, sessionId, isAtLimit ? 1 : 0, responseStreamId, responseChannel);
+      long sessionId, RefusalCause cause, int responseStreamId, String responseChannel) {
+    session(SlotState.LOCAL, sessionId, cause.code(), responseStreamId, responseChannel);
   }
 
   private boolean session(

@@ -4,6 +4,7 @@ import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
+import io.hotpair.engine.kernel.node.ring.RefusalCause;
 import io.hotpair.engine.kernel.outputs.FollowRequest;
 import io.hotpair.engine.kernel.outputs.OutputSender;
 import io.hotpair.engine.kernel.state.AnswerChannel;
@@ -24,6 +25,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * callbacks. Runs on the apply thread.
  */
 public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputSender.Clients {
+  /** The client sequence of a request to confirm a session: a repeated open, or a probe. */
+  static final long OPENING = 0;
+
   private final AnswerChannel.Opener opener;
   private final SharedRole sharedRole;
   private final UnsafeBuffer configuration = new UnsafeBuffer(new byte[5 * Integer.BYTES]);
@@ -243,8 +247,8 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   }
 
   /**
-   * Handles a retransmitted operation, a retransmitted session open if {@code clientSequence} is 0,
-   * or an {@link OperationChecksums#REQUEST}.
+   * Handles a retransmitted operation, an {@link #OPENING}, or an {@link
+   * OperationChecksums#REQUEST}.
    */
   public void onRepeatRequest(Session session, long clientSequence) {
     if (session == null) {
@@ -258,7 +262,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
       if (isAnswering()) {
         egresses.get(session.id()).sendChecksums();
       }
-    } else if (clientSequence == 0) {
+    } else if (clientSequence == OPENING) {
       onOpened(session);
     } else if (clientSequence <= session.lastClientSequence()) {
       onRepeat(session, clientSequence);
@@ -351,8 +355,8 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
 
   /** Notifies a client that its request for a session is refused. */
   public void onRefused(
-      long sessionId, boolean isAtLimit, int responseStreamId, String responseChannel) {
-    refused.refuse(sessionId, isAtLimit, responseStreamId, responseChannel);
+      long sessionId, RefusalCause cause, int responseStreamId, String responseChannel) {
+    refused.refuse(sessionId, cause, responseStreamId, responseChannel);
   }
 
   /** Sends the answers that wait in a batch or were back-pressured, and returns their number. */

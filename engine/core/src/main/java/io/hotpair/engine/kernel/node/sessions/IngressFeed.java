@@ -9,6 +9,7 @@ import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.node.ring.ClientSequences;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
+import io.hotpair.engine.kernel.node.ring.RefusalCause;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
 import io.hotpair.engine.kernel.node.ring.SlotState;
 import io.hotpair.engine.kernel.node.ring.WaitingRequests;
@@ -18,7 +19,6 @@ import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.service.CloseReason;
 import io.hotpair.journal.sbe.QueryEncoder;
 import io.hotpair.journal.sbe.RecordKind;
-import java.nio.ByteOrder;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
@@ -63,13 +63,14 @@ public final class IngressFeed {
   private final LongPredicate isLive;
   private final IntSupplier rules;
   private final SharedRole sharedRole;
+  private final ClientNotifier notifier;
   private final int maxSessions;
   private final StageObserver observer;
   private final Long2LongHashMap lastReceivedNs = new Long2LongHashMap(NEVER);
   private final PendingOperations.Taker pendingTaker = this::sequence;
   private final LongPredicate pendingCloser = this::closePending;
   private long nowNs;
-  private ClientNotifier pauseNotifier;
+  private boolean isIntakePaused;
 
   /** True while the current message comes from a standby instead of directly from its client. */
   private boolean isRelayed;
@@ -95,6 +96,7 @@ public final class IngressFeed {
     this.isLive = isLive;
     this.rules = rules;
     this.sharedRole = sharedRole;
+    this.notifier = notifier;
     pending = new PendingOperations(settings.pendingCapacity(), clientSequences);
     maxSessions = settings.maxSessions();
     relay = new ClientRelay(protocol, clientSequences, pending, ports.network(), maxSessions);
@@ -119,25 +121,11 @@ public final class IngressFeed {
     }
     lastReceivedNs.put(sessionId, nowNs);
     observer.on(StageObserver.Stage.INGRESS, sessionId, clientSequence, 0);
-    if (clientSequence == 0
-        && length == Long.BYTES
-        && protocol.isSequencing()
-        && pauseNotifier == null
-        && buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN) > last) {
-      // The probe's client has answers that this journal lacks. A deposed primary can conclude that
-      // by mistake, but its record never commits.
-      return close(sessionId, last, CloseReason.HISTORY_LOST);
-    }
     if (clientSequence <= last) {
-      // A relayed copy is no sign that the client has missed its answer.
-      if (!isRelayed
-          && clientSequences.onSeen(sessionId, clientSequence)
-          && !waiting.hasOperation(sessionId, clientSequence)) {
-        publisher.repeatRequest(sessionId, clientSequence);
-      }
+      onDuplicate(sessionId, clientSequence);
       return true;
     }
-    if (pauseNotifier != null) {
+    if (isIntakePaused) {
       // The operation must not wait in the stream, which other sessions and subscribers share (G3).
       if (!clientSequences.onSeen(sessionId, clientSequence)) {
         pending.add(sessionId, clientSequence, buffer, offset, length);
@@ -157,6 +145,35 @@ public final class IngressFeed {
     }
     relay.onOperation(sessionId, clientSequence, isRepeat, buffer, offset, length);
     return true;
+  }
+
+  /**
+   * Handles an idle client's probe. The response is the same as to a repeated session open.
+   *
+   * @param answered the client sequence of the last answer that the client has received.
+   */
+  public boolean onProbe(long sessionId, long answered) {
+    if (!noteAlive(sessionId)) {
+      return true;
+    }
+    observer.on(StageObserver.Stage.INGRESS, sessionId, Egress.OPENING, 0);
+    long last = clientSequences.last(sessionId);
+    if (answered > last && protocol.isSequencing() && !isIntakePaused) {
+      // The client has answers that this journal lacks. A deposed primary can conclude that by
+      // mistake, but its record never commits.
+      return close(sessionId, last, CloseReason.HISTORY_LOST);
+    }
+    onDuplicate(sessionId, Egress.OPENING);
+    return true;
+  }
+
+  private void onDuplicate(long sessionId, long clientSequence) {
+    // A relayed copy is no sign that the client has missed its answer.
+    if (!isRelayed
+        && clientSequences.onSeen(sessionId, clientSequence)
+        && !waiting.hasOperation(sessionId, clientSequence)) {
+      publisher.repeatRequest(sessionId, clientSequence);
+    }
   }
 
   /**
@@ -187,15 +204,15 @@ public final class IngressFeed {
       return true;
     }
     if (isKnown) {
-      publisher.repeatRequest(sessionId, 0);
+      publisher.repeatRequest(sessionId, Egress.OPENING);
       return true;
     }
     if (!protocol.isSequencing()) {
       relay.onSessionOpen(sessionId, responseStreamId, responseChannel);
       return true;
     }
-    if (pauseNotifier != null) {
-      pauseNotifier.onSessionOpen(sessionId, responseStreamId, responseChannel);
+    if (isIntakePaused) {
+      notifier.onSessionOpen(sessionId, responseStreamId, responseChannel);
       return true;
     }
     if (sessionId <= 0
@@ -205,7 +222,8 @@ public final class IngressFeed {
     }
     boolean isAtLimit = clientSequences.remoteSessions() >= maxSessions;
     if (isAtLimit || sharedRole.clientRefusalReason(responseStreamId, responseChannel) != null) {
-      publisher.refusal(sessionId, isAtLimit, responseStreamId, responseChannel);
+      RefusalCause cause = isAtLimit ? RefusalCause.SESSION_LIMIT : RefusalCause.NO_RESOURCES;
+      publisher.refusal(sessionId, cause, responseStreamId, responseChannel);
       return true;
     }
     if (!publisher.sessionOpen(sessionId, responseStreamId, responseChannel)) {
@@ -253,7 +271,7 @@ public final class IngressFeed {
     if (!acceptsQuery(sessionId, length)) {
       return;
     }
-    if (pauseNotifier == null && protocol.lacksAsPrimary(atLeast)) {
+    if (!isIntakePaused && protocol.lacksAsPrimary(atLeast)) {
       // The client has seen a lost state, and would wait for it. As for a probe, a deposed
       // primary's record never commits. If the ring is full, the client repeats the query.
       close(sessionId, clientSequences.last(sessionId), CloseReason.HISTORY_LOST);
@@ -281,7 +299,7 @@ public final class IngressFeed {
       relay.onQuery(sessionId, number, isAgain, buffer, offset, length);
       return true;
     }
-    return pauseNotifier != null
+    return isIntakePaused
         || (isAgain && waiting.hasQuery(sessionId, number))
         || publisher.query(
             SlotState.UNSEQUENCED, sessionId, number, 0, isAgain, null, buffer, offset, length)
@@ -298,7 +316,7 @@ public final class IngressFeed {
    * request. The client repeats the request until a reply arrives.
    */
   public boolean onSessionName(long sessionId, DirectBuffer buffer, int offset, int length) {
-    if (!noteAlive(sessionId) || pauseNotifier != null) {
+    if (!noteAlive(sessionId) || isIntakePaused) {
       return true;
     }
     // A standby validates the request too: an oversized one would not fit in the relay's stream.
@@ -338,7 +356,7 @@ public final class IngressFeed {
       relay.onSessionClose(sessionId);
       return true;
     }
-    if (pauseNotifier != null) {
+    if (isIntakePaused) {
       pending.addClose(sessionId);
       return true;
     }
@@ -402,11 +420,9 @@ public final class IngressFeed {
     return lastReceivedNs.get(sessionId);
   }
 
-  /**
-   * Pauses intake and sets the notifier that explains the pause to clients. Null resumes intake.
-   */
-  public void pauseIntake(ClientNotifier now) {
-    pauseNotifier = now;
+  /** Pauses or resumes intake. */
+  public void pauseIntake(boolean isPaused) {
+    isIntakePaused = isPaused;
   }
 
   /**
@@ -456,8 +472,8 @@ public final class IngressFeed {
    */
   public void onIntakePaused() {
     onPromoted();
-    if (pauseNotifier != null) {
-      pauseNotifier.remind();
+    if (isIntakePaused) {
+      notifier.remind();
     }
   }
 

@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.node.sessions;
 
 import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ring.RefusalCause;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.AnswerChannel.Result;
 import io.hotpair.engine.kernel.state.AnswerChannel.Status;
@@ -48,9 +49,9 @@ final class RefusedClients {
   }
 
   /** The session limit is named before a lack of resources, because more would not lift it. */
-  void refuse(long sessionId, boolean isAtLimit, int responseStreamId, String responseChannel) {
+  void refuse(long sessionId, RefusalCause cause, int responseStreamId, String responseChannel) {
     String lack = sharedRole.clientRefusalReason();
-    if (!isAtLimit && lack == null) {
+    if (cause == RefusalCause.NO_RESOURCES && lack == null) {
       return; // The shortage has just ended, and the client will ask again.
     }
     for (Refusal refusal : refusals) {
@@ -61,7 +62,10 @@ final class RefusedClients {
     done(next);
     long untilNs = clock.nanoTime() + TIMEOUT_NS;
     AnswerChannel channel = opener.open(responseStreamId, responseChannel);
-    String reason = isAtLimit ? LIMIT_REACHED : "the primary cannot accept another client: " + lack;
+    String reason =
+        cause == RefusalCause.SESSION_LIMIT
+            ? LIMIT_REACHED
+            : "the primary cannot accept another client: " + lack;
     UnsafeBuffer why = new UnsafeBuffer(reason.getBytes(StandardCharsets.UTF_8));
     refusals[next] = new Refusal(sessionId, untilNs, channel, why);
     count++;

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ring.RefusalCause;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ class RefusedClientsTest {
     RefusedClients refused = withChannelsThatConnectAfter(SECONDS.toNanos(5));
     for (int second = 0; second <= 5; second++) {
       nowNs = SECONDS.toNanos(second);
-      refused.refuse(7, true, 1, "");
+      refused.refuse(7, RefusalCause.SESSION_LIMIT, 1, "");
       refused.poll();
     }
     assertEquals(List.of("SESSION_REFUSED 7", "closed"), events);
@@ -29,7 +30,7 @@ class RefusedClientsTest {
   @Test
   void shouldCloseAChannelThatNeverConnects() {
     RefusedClients refused = withChannelsThatConnectAfter(Long.MAX_VALUE);
-    refused.refuse(7, true, 1, "");
+    refused.refuse(7, RefusalCause.SESSION_LIMIT, 1, "");
     nowNs = SECONDS.toNanos(60);
     refused.poll();
     assertEquals(List.of("closed"), events);

@@ -67,9 +67,7 @@ class SessionEndTest {
   }
 
   private void probe(long answered) {
-    UnsafeBuffer payload = new UnsafeBuffer(new byte[Long.BYTES]);
-    payload.putLong(0, answered);
-    primary.offer(SESSION, 0, payload);
+    primary.hear(ingress -> ingress.onProbe(SESSION, answered));
     primary.pass(LonePrimary.TURN_NS);
   }
 
