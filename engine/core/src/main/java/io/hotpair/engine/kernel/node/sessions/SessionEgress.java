@@ -23,6 +23,40 @@ final class SessionEgress extends SendQueue.Sender {
 
   private static final String CLOSED_BY_SERVICE = "the service closed the session";
 
+  /** Where the session is in its life, and which notices its client is still owed. */
+  private enum State {
+    /** No notice is due. */
+    OPEN,
+    /** SESSION_OPENED is due, before any answer. */
+    OPENED_DUE,
+    /** The service has closed the session. SESSION_CLOSED is due, after all answers. */
+    CLOSED_DUE,
+    /** The service has closed the session before SESSION_OPENED could be sent. */
+    BOTH_DUE,
+    /** The session has ended. The channel stays open only for the refused messages. */
+    DRAINING,
+    /** The channel is closed. */
+    ENDED;
+
+    boolean isOpenedDue() {
+      return this == OPENED_DUE || this == BOTH_DUE;
+    }
+
+    boolean isClosedDue() {
+      return this == CLOSED_DUE || this == BOTH_DUE;
+    }
+
+    boolean mayBecome(State next) {
+      return switch (this) {
+        case OPEN -> next != BOTH_DUE;
+        case OPENED_DUE -> next != CLOSED_DUE;
+        case CLOSED_DUE -> next != OPENED_DUE;
+        case BOTH_DUE -> next != OPEN && next != OPENED_DUE;
+        case DRAINING, ENDED -> next == ENDED;
+      };
+    }
+  }
+
   private final Session session;
   private final AnswerChannel channel;
   private final DirectBuffer terms;
@@ -33,11 +67,7 @@ final class SessionEgress extends SendQueue.Sender {
   private final RefusedMessages.Sender resender = this::resend;
   private boolean isUnflushed;
 
-  /** Whether the session has ended, and the channel stays open only for the refused messages. */
-  private boolean isEnding;
-
-  private boolean isOpenedDue;
-  private boolean isClosedDue;
+  private State state = State.OPEN;
   private boolean isEverConnected;
 
   /** The latest unsent reply about the session's name, or null if there is none. */
@@ -58,7 +88,10 @@ final class SessionEgress extends SendQueue.Sender {
   private long lastDueNext;
 
   private long untilNs;
+
+  /** Whether this session is in the queue of {@link DelayedAnswers}. */
   private boolean isWaiting;
+
   private boolean prefersOtherNode;
 
   SessionEgress(
@@ -74,6 +107,15 @@ final class SessionEgress extends SendQueue.Sender {
     this.terms = terms;
   }
 
+  /** Makes every transition. Each probe causes two, so they are not logged. */
+  private void become(State next) {
+    assert state.mayBecome(next) : "a session's egress cannot go from " + state + " to " + next;
+    state = next;
+    if (next == State.ENDED) {
+      channel.close();
+    }
+  }
+
   /** Returns the session's channel if it leads to the given address, or else null. */
   AnswerChannel channelTo(int responseStreamId, String responseChannel) {
     boolean isSame =
@@ -83,8 +125,8 @@ final class SessionEgress extends SendQueue.Sender {
   }
 
   private boolean hasBacklog() {
-    return isOpenedDue
-        || isClosedDue
+    return state.isOpenedDue()
+        || state.isClosedDue()
         || nameReplyDue != null
         || (firstUnsent != 0 && firstUnsent <= lastDue);
   }
@@ -142,7 +184,7 @@ final class SessionEgress extends SendQueue.Sender {
   }
 
   void sendOpened() {
-    isOpenedDue = true;
+    become(state.isClosedDue() ? State.BOTH_DUE : State.OPENED_DUE);
     sendOrQueue();
   }
 
@@ -153,7 +195,7 @@ final class SessionEgress extends SendQueue.Sender {
   }
 
   void sendAnswer(long clientSequence, long sequence, DirectBuffer buffer, int length) {
-    if (isOpenedDue || firstUnsent != 0) {
+    if (state.isOpenedDue() || firstUnsent != 0) {
       firstUnsent = firstUnsent == 0 ? clientSequence : firstUnsent;
       lastDue = clientSequence;
     } else {
@@ -214,10 +256,10 @@ final class SessionEgress extends SendQueue.Sender {
    * @param repeated the operation that the client has sent again, or 0.
    */
   void sendClosedByService(long repeated) {
-    if (repeated > 0 && repeated <= session.lastClientSequence() && !isClosedDue) {
+    if (repeated > 0 && repeated <= session.lastClientSequence() && !state.isClosedDue()) {
       firstUnsent = firstUnsent == 0 ? repeated : Math.min(firstUnsent, repeated);
     }
-    isClosedDue = true;
+    become(state.isOpenedDue() ? State.BOTH_DUE : State.CLOSED_DUE);
     lastDue = session.lastClientSequence();
     sendOrQueue();
   }
@@ -235,15 +277,14 @@ final class SessionEgress extends SendQueue.Sender {
   /** Tells the client that its session has ended, and closes the channel once that is sent. */
   void end() {
     forgetUnsent();
+    become(State.DRAINING);
     sendOrKeep(Status.SESSION_CLOSED, session.lastClientSequence(), 0, terms, 0);
-    isEnding = true;
-    closeIfEnded();
+    closeIfDrained();
   }
 
-  private void closeIfEnded() {
-    if (isEnding && refused.isEmpty()) {
-      isEnding = false;
-      channel.close();
+  private void closeIfDrained() {
+    if (state == State.DRAINING && refused.isEmpty()) {
+      become(State.ENDED);
     }
   }
 
@@ -270,7 +311,7 @@ final class SessionEgress extends SendQueue.Sender {
   @Override
   protected int takeTurn() {
     int count = refused.send(resender) + (hasBacklog() ? sendBacklog() : 0);
-    closeIfEnded();
+    closeIfDrained();
     if (isUnflushed && channel.flush() != Result.BACK_PRESSURED) {
       isUnflushed = false;
       count++;
@@ -286,11 +327,11 @@ final class SessionEgress extends SendQueue.Sender {
   /** Sends pending messages until the channel is back-pressured. */
   private int sendBacklog() {
     int count = 0;
-    if (isOpenedDue) {
+    if (state.isOpenedDue()) {
       if (needsRetry(send(Status.SESSION_OPENED, 0, 0, terms, terms.capacity()))) {
         return count;
       }
-      isOpenedDue = false;
+      become(state.isClosedDue() ? State.CLOSED_DUE : State.OPEN);
       count++;
     }
     if (nameReplyDue != null) {
@@ -319,10 +360,12 @@ final class SessionEgress extends SendQueue.Sender {
       firstUnsent = firstUnsent == session.lastClientSequence() ? 0 : firstUnsent + 1;
       count++;
     }
-    if (isClosedDue) {
+    if (state.isClosedDue()) {
       DirectBuffer text = new UnsafeBuffer(CLOSED_BY_SERVICE.getBytes(StandardCharsets.UTF_8));
       long last = session.lastClientSequence();
-      isClosedDue = needsRetry(send(Status.SESSION_CLOSED, last, 0, text, text.capacity()));
+      if (!needsRetry(send(Status.SESSION_CLOSED, last, 0, text, text.capacity()))) {
+        become(State.OPEN); // until SESSION_CLOSE is applied, the client may ask again
+      }
     }
     return count;
   }
@@ -346,14 +389,12 @@ final class SessionEgress extends SendQueue.Sender {
 
   void close() {
     forgetUnsent();
-    channel.close();
+    become(State.ENDED);
   }
 
   private void forgetUnsent() {
     refused.clear();
     isUnflushed = false;
-    isOpenedDue = false;
-    isClosedDue = false;
     nameReplyDue = null;
     firstUnsent = 0;
   }
