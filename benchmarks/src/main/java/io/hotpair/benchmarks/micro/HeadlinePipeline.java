@@ -83,7 +83,7 @@ final class HeadlinePipeline implements AutoCloseable {
   private void announce(RuleVersions latest) {
     PeerTable peers = pair.node(PRIMARY).protocol().peers();
     peers.expect(List.of(PRIMARY, STANDBY));
-    pair.node(PRIMARY).onHeard(STANDBY, DirectNetwork.INCARNATION, System.nanoTime());
+    pair.node(PRIMARY).peerInbox().onHeard(STANDBY, DirectNetwork.INCARNATION, System.nanoTime());
     peers.onRules(STANDBY, DirectNetwork.INCARNATION, latest.hotpair(), latest.service());
   }
 

@@ -76,7 +76,7 @@ public class ProducersBenchmark extends NanosBenchmark {
     @Setup
     public void setUp(ProducersBenchmark benchmark) {
       long sessionId = -1 - benchmark.sessions.getAndIncrement();
-      ingress = benchmark.node.node(0).inProcessIngress(sessionId, this, () -> {});
+      ingress = benchmark.node.node(0).inProcess().open(sessionId, this, () -> {});
     }
 
     @Override

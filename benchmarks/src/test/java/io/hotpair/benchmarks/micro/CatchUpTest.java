@@ -90,7 +90,7 @@ final class CatchUpTest {
   private void sendPrimaryPosition() {
     long committed = pair.node(0).protocol().committed();
     long nowNs = System.nanoTime();
-    pair.node(1).onAck(0, 1, 1, first.journal().lastSequence(), committed, nowNs);
+    pair.node(1).peerInbox().onAck(0, 1, 1, first.journal().lastSequence(), committed, nowNs);
   }
 
   private void adopt(View view) {

@@ -51,7 +51,7 @@ final class SteadyStateAllocationTest {
     long own = Thread.currentThread().getId();
     try (PipelinePair pair = new PipelinePair(List.of(new NoJournal()), KeyValueService::new)) {
       AnswerCount answers = new AnswerCount();
-      InProcessIngress ingress = pair.node(0).inProcessIngress(-1, answers, () -> {});
+      InProcessIngress ingress = pair.node(0).inProcess().open(-1, answers, () -> {});
       double least = Double.MAX_VALUE;
       for (int window = 1; window <= MOST_WINDOWS && least >= MOST_BYTES_PER_OPERATION; window++) {
         long before = threads.getThreadAllocatedBytes(own);

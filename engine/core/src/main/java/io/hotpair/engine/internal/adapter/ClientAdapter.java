@@ -134,7 +134,7 @@ final class ClientAdapter implements IngressHandler {
   @Override
   public boolean onAnswered(long sessionId, long clientSequence, int byNodeId) {
     if (!unserved.isWaiting()) {
-      node.onAnswered(sessionId, clientSequence, byNodeId);
+      node.intake().onAnswered(sessionId, clientSequence, byNodeId);
     }
     return true;
   }

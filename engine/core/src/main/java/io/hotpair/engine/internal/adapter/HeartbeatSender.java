@@ -102,7 +102,7 @@ public final class HeartbeatSender {
             .hostTimeNs(clocks.hostTimeNs())
             .probe(protocol.probation().lastProbe())
             .probationMs((int) TimeUnit.NANOSECONDS.toMillis(protocol.probation().lengthNs()))
-            .receivedBytes((int) node.receivedBytes() & Integer.MAX_VALUE);
+            .receivedBytes((int) node.peerInbox().receivedBytes() & Integer.MAX_VALUE);
     TimelineField.encode(node.timeline().stored(), heartbeat, HeartbeatEncoder::timeline);
     PeerTable heard = protocol.peers();
     HeartbeatEncoder.PeersEncoder peers = heartbeat.peersCount(peerIds.length);

@@ -162,14 +162,14 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
 
   @Override
   public void onAck(int fromId, long fromIncarnation, long epoch, long held, long committed) {
-    node.onAck(fromId, fromIncarnation, epoch, held, committed, clock.nanoTime());
+    node.peerInbox().onAck(fromId, fromIncarnation, epoch, held, committed, clock.nanoTime());
   }
 
   @Override
   public void onPeerMessage(int templateId, DirectBuffer buffer, int offset) {
     PeerMessage message = PeerFrame.decode(templateId, buffer, offset);
     if (message.isFor(node.protocol().self())) {
-      node.on(message);
+      node.peerInbox().on(message);
     }
   }
 
@@ -187,25 +187,26 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
       int offset,
       int length) {
     if (node.is(targetId, targetIncarnation)) {
-      node.onSnapshotPiece(
-          epoch,
-          new SnapshotChunk(
-              snapshotSequence,
-              snapshotEpoch,
-              totalLength,
-              pieceOffset,
-              new UnsafeBuffer(buffer, offset, length)));
+      node.peerInbox()
+          .onSnapshotPiece(
+              epoch,
+              new SnapshotChunk(
+                  snapshotSequence,
+                  snapshotEpoch,
+                  totalLength,
+                  pieceOffset,
+                  new UnsafeBuffer(buffer, offset, length)));
     }
   }
 
   @Override
   public boolean onRecord(int source, DirectBuffer buffer, int offset, int length) {
-    return node.onLiveRecord(buffer, offset, length);
+    return node.peerInbox().onLiveRecord(buffer, offset, length);
   }
 
   @Override
   public void onPartialRecord(int length) {
-    node.onPartialRecord(length);
+    node.peerInbox().onPartialRecord(length);
   }
 
   @Override
@@ -223,7 +224,7 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
       int offset,
       int length) {
     return !node.is(targetId, targetIncarnation)
-        || node.onCatchUpRecord(epoch, buffer, offset, length);
+        || node.peerInbox().onCatchUpRecord(epoch, buffer, offset, length);
   }
 
   @Override

@@ -50,7 +50,7 @@ final class Duties {
   /** Waits up to one second for the accepted in-process operations to be answered. */
   void drain() {
     long deadlineNs = System.nanoTime() + DRAIN_TIMEOUT_NS;
-    while (node.hasInProcessPending()
+    while (node.inProcess().hasPending()
         && !failure.hasFailed()
         && System.nanoTime() - deadlineNs < 0) {
       LockSupport.parkNanos(DRAIN_CHECK_NS);
@@ -69,7 +69,7 @@ final class Duties {
     }
     agent.onClose();
     if (running.decrementAndGet() == 0) {
-      node.endInProcess();
+      node.inProcess().end();
     }
   }
 

@@ -97,7 +97,7 @@ public final class ReplicaAgent implements Agent {
     work += node.onDuty(nowNs);
     updateClientReception(nowNs);
     chooseWhatWakes(nowNs);
-    int received = node.pollIngress(clients, TURN_LIMIT);
+    int received = node.intake().poll(clients, TURN_LIMIT);
     work += received;
     if (received > 0) {
       driver.onBusy(nowNs); // a client that sent a query usually sends another soon

@@ -73,7 +73,7 @@ public final class DirectNetwork {
       if (message instanceof PeerMessage.AdmitRequest request) {
         watchdog.onAdmitRequest(request.version(), request.newcomer().nodeId());
       } else {
-        nodes.get(message.toId()).on(framed(message));
+        nodes.get(message.toId()).peerInbox().on(framed(message));
       }
     }
   }
@@ -110,7 +110,7 @@ public final class DirectNetwork {
       long nowNs = clock.nanoTime();
       for (int i = 0; i < nodes.size(); i++) {
         if (i != nodeId) {
-          nodes.get(i).onAck(nodeId, INCARNATION, epoch, held, committed, nowNs);
+          nodes.get(i).peerInbox().onAck(nodeId, INCARNATION, epoch, held, committed, nowNs);
         }
       }
       return true;
@@ -120,7 +120,7 @@ public final class DirectNetwork {
     public boolean record(DirectBuffer buffer, int offset, int length) {
       liveRecords++;
       for (int i = 0; i < nodes.size(); i++) {
-        if (i != nodeId && !nodes.get(i).onLiveRecord(buffer, offset, length)) {
+        if (i != nodeId && !nodes.get(i).peerInbox().onLiveRecord(buffer, offset, length)) {
           return false;
         }
       }
@@ -135,7 +135,7 @@ public final class DirectNetwork {
         DirectBuffer buffer,
         int offset,
         int length) {
-      return nodes.get(followerId).onCatchUpRecord(epoch, buffer, offset, length);
+      return nodes.get(followerId).peerInbox().onCatchUpRecord(epoch, buffer, offset, length);
     }
 
     @Override

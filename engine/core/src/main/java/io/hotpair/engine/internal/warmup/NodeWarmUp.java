@@ -326,9 +326,9 @@ final class NodeWarmUp implements AutoCloseable {
     if (node.hasValidAppendPosition() && epoch == journals.get(id).epochs().lastEpoch()) {
       long held = journals.get(id).lastSequence();
       long committed = node.protocol().committed();
-      other.onAck(id, DirectNetwork.INCARNATION, epoch, held, committed, nowNs);
+      other.peerInbox().onAck(id, DirectNetwork.INCARNATION, epoch, held, committed, nowNs);
     } else {
-      other.onHeard(id, DirectNetwork.INCARNATION, nowNs);
+      other.peerInbox().onHeard(id, DirectNetwork.INCARNATION, nowNs);
     }
     long version = node.protocol().view().version();
     PeerTable peers = other.protocol().peers();
@@ -338,8 +338,13 @@ final class NodeWarmUp implements AutoCloseable {
     RuleVersions rules = node.applicable();
     peers.onRules(id, DirectNetwork.INCARNATION, rules.hotpair(), rules.service());
     long digestSequence = node.digests().lastSequence();
-    other.onDigest(
-        id, node.protocol().view().epoch(), digestSequence, node.digests().digest(digestSequence));
+    other
+        .peerInbox()
+        .onDigest(
+            id,
+            node.protocol().view().epoch(),
+            digestSequence,
+            node.digests().digest(digestSequence));
   }
 
   private long nowNs() {

@@ -45,7 +45,7 @@ final class WarmUpClient {
    */
   void sendTo(int nodeId, Node node) {
     if (node.sharedRole().isAnswering()) {
-      node.pollIngress(limit -> offerPending(nodeId, node, limit), WINDOW);
+      node.intake().poll(limit -> offerPending(nodeId, node, limit), WINDOW);
     }
   }
 

@@ -165,11 +165,12 @@ public final class ReplicaWiring {
   }
 
   public InProcessIngress ingress(InProcessAnswers answers) {
-    return node.inProcessIngress(newSessionId(), new GuardedAnswers(answers, log), driver::wake);
+    return node.inProcess().open(newSessionId(), new GuardedAnswers(answers, log), driver::wake);
   }
 
   public NamedIngress ingress(SessionName name, InProcessAnswers answers) {
-    return node.namedIngress(newSessionId(), name, new GuardedAnswers(answers, log), driver::wake);
+    return node.inProcess()
+        .openNamed(newSessionId(), name, new GuardedAnswers(answers, log), driver::wake);
   }
 
   private static long newSessionId() {
@@ -234,7 +235,7 @@ public final class ReplicaWiring {
     // closed.
     opened(this::logStop);
     opened(this::takeLastSnapshot);
-    opened(node::endInProcess); // in case a duty thread is in System.exit, and so never ends
+    opened(node.inProcess()::end); // in case a duty thread is in System.exit, and so never ends
     ReplicaThreads threads = opened(new ReplicaThreads(plan, driver, failure, node));
     stalls =
         new StallMonitor(

@@ -1,7 +1,5 @@
 package io.hotpair.engine.kernel.node;
 
-import io.hotpair.engine.kernel.model.NodeIds;
-import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.node.catchup.CatchUp;
 import io.hotpair.engine.kernel.node.links.LinkFeeds;
@@ -20,36 +18,28 @@ import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.NodeSettings;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
-import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.ProducerQueues;
 import io.hotpair.engine.kernel.node.sessions.ClientRelay;
 import io.hotpair.engine.kernel.node.sessions.Egress;
 import io.hotpair.engine.kernel.node.sessions.InProcessClients;
 import io.hotpair.engine.kernel.node.sessions.IngressFeed;
-import io.hotpair.engine.kernel.node.sessions.RingIngress;
 import io.hotpair.engine.kernel.outputs.OutputLog;
 import io.hotpair.engine.kernel.outputs.OutputSender;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.kernel.state.StateSnapshot;
-import io.hotpair.engine.pipeline.InProcessAnswers;
-import io.hotpair.engine.pipeline.InProcessIngress;
-import io.hotpair.engine.pipeline.NamedIngress;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.service.ReplicatedService;
-import io.hotpair.engine.session.SessionName;
 import io.hotpair.journal.Journal;
-import io.hotpair.journal.record.RecordFlyweight;
-import java.util.function.IntUnaryOperator;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica without its network. Messages come in through the methods that begin with "on", and
- * go out through {@link PeerOutput}. Production and the simulator run this same class.
+ * One replica without its network. Messages come in through {@link PeerInbox}, {@link Intake} and
+ * {@link WatchdogMessages}, and go out through {@link PeerOutput}. Production and the simulator run
+ * this same class.
  *
  * <p>{@link #onDuty} is the duty cycle. {@link Pipeline} moves the records, {@link ViewChange}
  * installs views, {@link Admitter} adds a joining replica, and {@link JournalAligner} brings this
@@ -76,12 +66,13 @@ public final class Node implements AutoCloseable {
 
   private final ApplyStage applyStage;
   private final TimerFeed timers;
-  private final DigestComparison comparison;
 
   private final InProcessClients inProcess = new InProcessClients();
   private final IngressFeed ingress;
   private final LinkFeeds links;
   private final Egress egress;
+  private final Intake intake;
+  private final InProcessSessions inProcessSessions;
 
   private final CatchUp catchUp;
   private final RolePublisher role;
@@ -89,18 +80,16 @@ public final class Node implements AutoCloseable {
   private final Admitter admitter;
   private final Prober prober;
   private final JoinProgress joinProgress;
-  private final SkipExchange skips;
   private final JournalAligner aligner;
   private final FollowedTimeline timeline;
   private final RelayInbox relayInbox;
   private final @Nullable OutputSender outputs;
   private final @Nullable StoredRegister register;
-  private final @Nullable ViewRelay viewRelay;
+  private final PeerInbox peerInbox;
   private long nextTickNs;
   private long nextExpiryNs;
   private boolean isTimeKnown;
   private int sessions;
-  private long partialBytes;
 
   /** Creates a node, and starts its service. */
   public Node(
@@ -137,15 +126,16 @@ public final class Node implements AutoCloseable {
     relayInbox =
         new RelayInbox(ring, protocol, ingress, sharedRole, settings.sessionTimeoutNs(), ports);
 
-    ReplicatedState state =
-        new ReplicatedState(service, egress, settings.configuration().sessionWindow());
+    int window = settings.configuration().sessionWindow();
+    ReplicatedState state = new ReplicatedState(service, egress, window);
     state.skipping(journal::skips);
     state.onInvalidLength(ports.events()::onInvalidAnswerLength);
     egress.sessions(state.sessions());
     applyStage = new ApplyStage(ring, state, egress, sharedRole, settings, ports);
     pipeline = new Pipeline(ring, protocol, applyStage, applicable, settings, ports);
     timers = new TimerFeed(producers.forTimers(), ring::backlog, state, sharedRole, ports.clocks());
-    comparison = new DigestComparison(applyStage.digests(), protocol, ports.events());
+    DigestComparison comparison =
+        new DigestComparison(applyStage.digests(), protocol, ports.events());
 
     role = new RolePublisher(protocol, sharedRole, ingress, pipeline, applyStage, ports);
     views =
@@ -164,10 +154,15 @@ public final class Node implements AutoCloseable {
     boolean hasOutputLog = setup.outputs() != null && state.outputStreams() != null;
     Journal outputLog = hasOutputLog ? setup.outputs().log().get() : null;
     outputs = setup.outputs() == null ? null : newOutputSender(setup.outputs(), outputLog);
-    skips = new SkipExchange(protocol, applyStage, outputLog, ports);
+    SkipExchange skips = new SkipExchange(protocol, applyStage, outputLog, ports);
     timeline = new FollowedTimeline(protocol, journal.epochs(), register);
     aligner = new JournalAligner(protocol, pipeline, catchUp, skips, timeline, ports);
-    viewRelay = register == null ? null : new ViewRelay(register, ports.network()::passOn);
+    ViewRelay viewRelay =
+        register == null ? null : new ViewRelay(register, ports.network()::passOn);
+    peerInbox =
+        new PeerInbox(protocol, pipeline, catchUp, aligner, skips, views, comparison, viewRelay);
+    intake = new Intake(protocol, sharedRole, pipeline, ingress, relayInbox, links, egress);
+    inProcessSessions = new InProcessSessions(ring, producers, sharedRole, inProcess, window);
     configureProtocol(setup);
   }
 
@@ -329,113 +324,17 @@ public final class Node implements AutoCloseable {
     return admitter.cancel(version, newcomer);
   }
 
-  /** Handles a peer's ack, which carries its append position and its commit position. */
-  public void onAck(
-      int fromId, long fromIncarnation, long epoch, long held, long committed, long nowNs) {
-    if (NodeIds.isValid(fromId)) {
-      protocol.onAck(fromId, fromIncarnation, epoch, held, committed, nowNs);
-      catchUp.onAck(fromId, epoch, held);
-    }
+  /** Returns the handler for the messages of other nodes. */
+  public PeerInbox peerInbox() {
+    return peerInbox;
   }
 
-  /**
-   * Notes that a peer is alive. Call this for a message that carries no append position for the
-   * current epoch.
-   */
-  public void onHeard(int fromId, long fromIncarnation, long nowNs) {
-    if (NodeIds.isValid(fromId)) {
-      protocol.peers().onHeard(fromId, fromIncarnation, nowNs);
-    }
+  /** Returns the entrance for the operations of clients and links. */
+  public Intake intake() {
+    return intake;
   }
 
-  /**
-   * Handles an observer's append position, which is no ack (P12) but shows that its catch-up has
-   * ended.
-   */
-  void onObserverAt(int fromId, long lastEpoch, long held) {
-    if (NodeIds.isValid(fromId)) {
-      catchUp.onAck(fromId, lastEpoch, held);
-    }
-  }
-
-  /** Handles a peer's heartbeat, which carries the version of the peer's installed view. */
-  void onBeat(int fromId, long fromIncarnation, long beat, long version, long nowNs) {
-    protocol.peers().onBeat(fromId, fromIncarnation, beat, version);
-    catchUp.onHeartbeat(fromId);
-    if (viewRelay != null && !protocol.isOutside()) {
-      viewRelay.onHeartbeat(fromId, fromIncarnation, version, nowNs);
-    }
-  }
-
-  /**
-   * Compares a peer's digest with this node's digest. Returns the sequence at which this node's
-   * state differs from the primary's, or 0 if there is no known difference. If the result is not 0,
-   * this node must stop serving.
-   */
-  public long onDigest(int fromId, long lastEpoch, long sequence, long digest) {
-    return comparison.onDigest(fromId, lastEpoch, sequence, digest);
-  }
-
-  /** Handles an infrequent control message from a peer. */
-  public void on(PeerMessage message) {
-    if (message instanceof PeerMessage.AlignRequest request) {
-      aligner.onRequest(request);
-    } else if (message instanceof PeerMessage.AlignReply reply) {
-      aligner.onReply(reply);
-    } else if (message instanceof PeerMessage.Ready ready) {
-      views.switchoverDelay().onReady(ready);
-    } else if (message instanceof PeerMessage.Stopped stopped) {
-      views.switchoverDelay().onStopped(stopped);
-    } else {
-      catchUp.on(message);
-    }
-  }
-
-  /** Handles a chunk of the snapshot that the primary is sending to this node. */
-  public void onSnapshotPiece(long epoch, SnapshotChunk chunk) {
-    catchUp.onSnapshotPiece(epoch, chunk);
-  }
-
-  /**
-   * Handles a record from the live stream. Returns false if there is no room, in which case the
-   * caller must retry with the same record.
-   */
-  public boolean onLiveRecord(DirectBuffer buffer, int offset, int length) {
-    return skips.isPending() || pipeline.onLiveRecord(buffer, offset, length);
-  }
-
-  /**
-   * Handles a record or a batch from the primary's journal, or a record from its output log.
-   * Returns false if there is no room, in which case the caller must retry with the same record.
-   */
-  public boolean onCatchUpRecord(long epoch, DirectBuffer buffer, int offset, int length) {
-    if (RecordFlyweight.isOutput(buffer, offset, length)) {
-      catchUp.onOutput(epoch, buffer, offset, length);
-      return true;
-    }
-    return pipeline.onCatchUpRecord(epoch, buffer, offset, length);
-  }
-
-  /**
-   * Polls links and clients for new operations. Does nothing while the journal is being replayed,
-   * or while a new primary is sequencing its pending operations.
-   *
-   * @param clients a function that polls the clients. It is given {@code limit}, passes at most
-   *     that many operations to {@link #ingress}, and returns how many it passed.
-   */
-  public int pollIngress(IntUnaryOperator clients, int limit) {
-    boolean isStopped = sharedRole.isIntakeStopped() && protocol.isSequencing();
-    ingress.pauseIntake(isStopped);
-    boolean isTaking = pipeline.isReplayed() && (isStopped || ingress.onDuty());
-    boolean isFollowing = pipeline.isReplayed() && sharedRole.isConnected();
-    // Links continue while intake is paused, because a cycle of links would otherwise deadlock.
-    int work = links.poll(isFollowing, sharedRole.hasSpaceForLinks(), rulesInForce().hotpair());
-    work += isTaking && relayInbox.mayPollClients() ? clients.applyAsInt(limit) : 0;
-    ingress.watchBacklog();
-    return work;
-  }
-
-  /** Returns whether {@link #onDuty} should run again directly after {@link #pollIngress}. */
+  /** Returns whether {@link #onDuty} should run again directly after {@link Intake#poll}. */
   public boolean isDutyDue() {
     return ring.lastPublished() > ring.journaled().get() || isCatchingUp();
   }
@@ -445,7 +344,7 @@ public final class Node implements AutoCloseable {
     return !sharedRole.isAnswering() || heldFrom() != Long.MAX_VALUE;
   }
 
-  /** Returns the handler for client messages. Use it only within {@link #pollIngress}. */
+  /** Returns the handler for client messages. Use it only within {@link Intake#poll}. */
   public IngressFeed ingress() {
     return ingress;
   }
@@ -466,52 +365,9 @@ public final class Node implements AutoCloseable {
     return relayInbox;
   }
 
-  /**
-   * Handles a client's acknowledgement of all answers up to {@code clientSequence}. Call this only
-   * within {@link #pollIngress}.
-   *
-   * @param byNodeId the node whose copy of the latest answer arrived first.
-   */
-  public void onAnswered(long sessionId, long clientSequence, int byNodeId) {
-    ingress.noteAlive(sessionId);
-    egress.onAnswered(sessionId, clientSequence, byNodeId == protocol.self().nodeId());
-  }
-
-  /**
-   * Creates an ingress for a client in this process.
-   *
-   * @param sessionId a negative number that no other client uses.
-   * @param answers the client's callbacks, which are called on the apply thread.
-   * @param wake an action that wakes the sequencing thread, which may be blocked waiting for
-   *     datagrams.
-   */
-  public InProcessIngress inProcessIngress(
-      long sessionId, InProcessAnswers answers, Runnable wake) {
-    return new RingIngress(ring, producers, sharedRole, inProcess, sessionId, answers, wake);
-  }
-
-  /**
-   * Creates an ingress for a client in this process whose session has a durable name. The other
-   * parameters are the same as for {@link #inProcessIngress}.
-   */
-  public NamedIngress namedIngress(
-      long sessionId, SessionName name, InProcessAnswers answers, Runnable wake) {
-    return new RingIngress(ring, producers, sharedRole, inProcess, sessionId, answers, wake)
-        .named(name, settings.configuration().sessionWindow(), answers);
-  }
-
-  /** Returns whether an in-process operation is still waiting for its callback. Thread-safe. */
-  public boolean hasInProcessPending() {
-    return inProcess.hasPending();
-  }
-
-  /**
-   * Reports each pending in-process operation to its client as dropped or unknown. Call this after
-   * the node's threads have stopped.
-   */
-  public void endInProcess() {
-    sharedRole.stop();
-    inProcess.end(ring);
+  /** Returns the sessions of the clients in this process. */
+  public InProcessSessions inProcess() {
+    return inProcessSessions;
   }
 
   /** Returns the node's current lifecycle state. */
@@ -551,18 +407,6 @@ public final class Node implements AutoCloseable {
   /** Returns the node's protocol state, for inspection. */
   public ReplicaProtocol protocol() {
     return protocol;
-  }
-
-  /** Notes a fragment of a long live record. */
-  public void onPartialRecord(int length) {
-    partialBytes += length;
-  }
-
-  /**
-   * Returns a count that grows with the bytes of accepted records, and of their early fragments.
-   */
-  public long receivedBytes() {
-    return pipeline.receivedBytes() + partialBytes;
   }
 
   /** Returns the time limit of an ordinary stage of the duty cycle. */

@@ -9,6 +9,7 @@ import io.hotpair.engine.kernel.node.membership.PeerTable;
  */
 public final class PeerHeartbeats {
   private final Node node;
+  private final PeerInbox inbox;
   private final ClockReports clocks;
   private final DivergenceHandler onDivergence;
 
@@ -50,6 +51,7 @@ public final class PeerHeartbeats {
 
   public PeerHeartbeats(Node node, ClockReports clocks, DivergenceHandler onDivergence) {
     this.node = node;
+    inbox = node.peerInbox();
     this.clocks = clocks;
     this.onDivergence = onDivergence;
   }
@@ -61,21 +63,21 @@ public final class PeerHeartbeats {
       compareDigests(peer);
     } else if (peer.timeline.descendsFrom(node.timeline().stored())) {
       // The sender is reachable, and may be the primary of the next view.
-      node.onHeard(peer.nodeId, peer.incarnation, nowNs);
+      inbox.onHeard(peer.nodeId, peer.incarnation, nowNs);
     }
   }
 
   /** A journal that ends in an earlier epoch may differ from the primary's, and is no ack (P6). */
   private void notePosition(Heartbeat peer, long nowNs) {
     if (peer.epoch > 0 && peer.epoch == peer.lastEpoch) {
-      node.onAck(peer.nodeId, peer.incarnation, peer.epoch, peer.held, peer.committed, nowNs);
+      inbox.onAck(peer.nodeId, peer.incarnation, peer.epoch, peer.held, peer.committed, nowNs);
     } else {
-      node.onHeard(peer.nodeId, peer.incarnation, nowNs);
+      inbox.onHeard(peer.nodeId, peer.incarnation, nowNs);
     }
     if (peer.isObserver) {
-      node.onObserverAt(peer.nodeId, peer.lastEpoch, peer.held);
+      inbox.onObserverAt(peer.nodeId, peer.lastEpoch, peer.held);
     }
-    node.onBeat(peer.nodeId, peer.incarnation, peer.beat, peer.version, nowNs);
+    inbox.onBeat(peer.nodeId, peer.incarnation, peer.beat, peer.version, nowNs);
   }
 
   private void noteProgress(Heartbeat peer) {
@@ -91,7 +93,7 @@ public final class PeerHeartbeats {
   }
 
   private void compareDigests(Heartbeat peer) {
-    long differsAt = node.onDigest(peer.nodeId, peer.lastEpoch, peer.digestSequence, peer.digest);
+    long differsAt = inbox.onDigest(peer.nodeId, peer.lastEpoch, peer.digestSequence, peer.digest);
     if (differsAt != 0) {
       // The sender may be another standby, if a saved digest of the primary was compared.
       onDivergence.onDivergence(node.protocol().view().primaryId(), differsAt);

@@ -160,7 +160,7 @@ class ClientIsolationTest {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       Answers answers = new Answers();
       for (int i = 1; i <= many; i++) {
-        InProcessIngress ingress = primary.node.inProcessIngress(-i, answers, () -> {});
+        InProcessIngress ingress = primary.node.inProcess().open(-i, answers, () -> {});
         offer(ingress);
         if (i % 2 == 0) {
           ingress.close();

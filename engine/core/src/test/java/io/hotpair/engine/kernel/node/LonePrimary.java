@@ -255,21 +255,22 @@ public final class LonePrimary implements AutoCloseable {
   void follow(Member other, long lastShared) {
     long epoch = view.epoch() + 1;
     adopt(new View(view.version() + 1, epoch, other.nodeId(), view.members()));
-    node.on(new PeerMessage.Ready(other.nodeId(), 0, epoch));
+    node.peerInbox().on(new PeerMessage.Ready(other.nodeId(), 0, epoch));
     nowNs += 1_000_000; // the old primary continues for this long
     node.onDuty(nowNs);
     long lastEpoch = journal.epochs().lastEpoch();
-    node.on(
-        new PeerMessage.AlignReply(
-            other.nodeId(),
-            new Member(0, INCARNATION),
-            epoch,
-            lastEpoch,
-            journal.lastSequence(),
-            lastEpoch,
-            lastShared,
-            1,
-            SkipRow.ABSENT));
+    node.peerInbox()
+        .on(
+            new PeerMessage.AlignReply(
+                other.nodeId(),
+                new Member(0, INCARNATION),
+                epoch,
+                lastEpoch,
+                journal.lastSequence(),
+                lastEpoch,
+                lastShared,
+                1,
+                SkipRow.ABSENT));
   }
 
   /** Delivers the other primary's EpochStart record. */
@@ -295,7 +296,7 @@ public final class LonePrimary implements AutoCloseable {
     RecordWriter writer = new RecordWriter();
     int length = writer.encode(record, 0, kind, sessionId, number, payload, 0, payload.capacity());
     writer.stamp(view.epoch(), journal.lastSequence() + 1, hostNs).seal();
-    node.onLiveRecord(record, 0, length);
+    node.peerInbox().onLiveRecord(record, 0, length);
     node.onDuty(nowNs);
   }
 
@@ -311,7 +312,7 @@ public final class LonePrimary implements AutoCloseable {
     long epoch = view.epoch() + 1;
     adopt(new View(view.version() + 1, epoch, 0, view.members()));
     long last = journal.lastSequence();
-    node.on(new PeerMessage.Stopped(other.nodeId(), 0, epoch, last));
+    node.peerInbox().on(new PeerMessage.Stopped(other.nodeId(), 0, epoch, last));
     node.onDuty(nowNs);
   }
 
@@ -324,7 +325,8 @@ public final class LonePrimary implements AutoCloseable {
   /** Delivers a heartbeat from a caught-up peer that supports the given rules version. */
   public void hear(Member peer, int hotpairRules) {
     long epoch = view.epoch();
-    node.onAck(peer.nodeId(), peer.incarnation(), epoch, journal.lastSequence(), 0, nowNs);
+    node.peerInbox()
+        .onAck(peer.nodeId(), peer.incarnation(), epoch, journal.lastSequence(), 0, nowNs);
     node.protocol().peers().onBeat(peer.nodeId(), peer.incarnation(), nowNs, view.version());
     node.protocol().peers().onApplied(peer.nodeId(), peer.incarnation(), journal.lastSequence(), 0);
     node.protocol().peers().onRules(peer.nodeId(), peer.incarnation(), hotpairRules, 1);
@@ -333,12 +335,13 @@ public final class LonePrimary implements AutoCloseable {
 
   /** Delivers a client message. */
   public void hear(Consumer<IngressFeed> message) {
-    node.pollIngress(
-        limit -> {
-          message.accept(node.ingress());
-          return 1;
-        },
-        1);
+    node.intake()
+        .poll(
+            limit -> {
+              message.accept(node.ingress());
+              return 1;
+            },
+            1);
   }
 
   public void open(long sessionId) {

@@ -81,7 +81,7 @@ class NamedIngressTest implements InProcessAnswers {
   }
 
   private NamedIngress ingress(LonePrimary primary, SessionName name) {
-    return primary.node.namedIngress(--sessionId, name, this, () -> {});
+    return primary.node.inProcess().openNamed(--sessionId, name, this, () -> {});
   }
 
   private NamedIngress open(LonePrimary primary, SessionName name) {
@@ -161,7 +161,7 @@ class NamedIngressTest implements InProcessAnswers {
   @Test
   void shouldNotReportATruncatedOperationAsDroppedBeforeALaterEpochCommits() {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
-      InProcessIngress ingress = primary.node.inProcessIngress(-7, this, () -> {});
+      InProcessIngress ingress = primary.node.inProcess().open(-7, this, () -> {});
       offer(ingress, 8);
       primary.pass(LonePrimary.TURN_NS);
       primary.adoptWith(OTHER);
@@ -170,7 +170,7 @@ class NamedIngressTest implements InProcessAnswers {
       primary.pass(LonePrimary.TURN_NS);
       primary.follow(OTHER, shared);
       primary.pass(LonePrimary.TURN_NS);
-      primary.node.endInProcess();
+      primary.node.inProcess().end();
       assertCalls("answer 1 of 8", "unknown 2");
     }
   }

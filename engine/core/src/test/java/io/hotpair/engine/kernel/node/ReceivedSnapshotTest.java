@@ -121,7 +121,9 @@ class ReceivedSnapshotTest {
       receive(node, new ReceivedSnapshot(LAST));
       node.pass(4 * LonePrimary.TURN_NS);
       Member self = node.node.protocol().self();
-      node.node.on(new PeerMessage.AlignReply(1, self, 2, 1, LAST, 1, LAST, 1, SkipRow.ABSENT));
+      node.node
+          .peerInbox()
+          .on(new PeerMessage.AlignReply(1, self, 2, 1, LAST, 1, LAST, 1, SkipRow.ABSENT));
       node.pass(4 * LonePrimary.TURN_NS);
       node.hearEpochStart();
       assertTrue(node.node.protocol().isAligned());
@@ -177,8 +179,10 @@ class ReceivedSnapshotTest {
       assertEquals(0, restored);
       Member self = node.node.protocol().self();
       long own = node.kinds().size();
-      node.node.on(new PeerMessage.AlignReply(1, self, 2, 1, own, 1, LAST, LAST, SkipRow.ABSENT));
-      node.node.onAck(1, 3, 2, LAST, LAST, 0);
+      node.node
+          .peerInbox()
+          .on(new PeerMessage.AlignReply(1, self, 2, 1, own, 1, LAST, LAST, SkipRow.ABSENT));
+      node.node.peerInbox().onAck(1, 3, 2, LAST, LAST, 0);
       assertEquals(JoinProgress.Phase.AWAITING_SPACE, node.node.joinProgress().sample().phase());
 
       hasSpace = true;
@@ -188,9 +192,11 @@ class ReceivedSnapshotTest {
   }
 
   private void receive(LonePrimary node, StateSnapshot snapshot) {
-    node.node.onSnapshotPiece(
-        node.node.protocol().view().epoch(),
-        new SnapshotChunk(LAST, 1, 1, 0, new UnsafeBuffer(new byte[1])));
+    node.node
+        .peerInbox()
+        .onSnapshotPiece(
+            node.node.protocol().view().epoch(),
+            new SnapshotChunk(LAST, 1, 1, 0, new UnsafeBuffer(new byte[1])));
     received = snapshot;
   }
 

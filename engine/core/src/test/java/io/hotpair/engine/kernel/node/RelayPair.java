@@ -144,9 +144,9 @@ public final class RelayPair implements AutoCloseable {
       }
       case "record" -> {
         UnsafeBuffer record = copy(parts, 0);
-        toStandby.add(() -> standby.onLiveRecord(record, 0, record.capacity()));
+        toStandby.add(() -> standby.peerInbox().onLiveRecord(record, 0, record.capacity()));
       }
-      case "send" -> later(() -> standby.on((PeerMessage) parts[0]));
+      case "send" -> later(() -> standby.peerInbox().on((PeerMessage) parts[0]));
       case "requestRelay" ->
           later(() -> standby.relay().onRequest(0, (long) parts[0], (boolean) parts[1]));
       default -> {
@@ -169,7 +169,7 @@ public final class RelayPair implements AutoCloseable {
       return channel(answers);
     }
     if (message.equals("send")) {
-      primary.on((PeerMessage) parts[0]);
+      primary.peerInbox().on((PeerMessage) parts[0]);
     }
     if (!message.startsWith("relay") || isRelayFull) {
       return null;
@@ -260,10 +260,10 @@ public final class RelayPair implements AutoCloseable {
     nowNs += STEP_NS;
     if (!isPrimaryStalled) {
       if (standby.hasValidAppendPosition()) {
-        primary.onAck(1, 1, 1, journals.get(1).lastSequence(), 0, nowNs);
+        primary.peerInbox().onAck(1, 1, 1, journals.get(1).lastSequence(), 0, nowNs);
       }
       cycle(primary, relayStream);
-      standby.onAck(0, 1, 1, journals.get(0).lastSequence(), 0, nowNs);
+      standby.peerInbox().onAck(0, 1, 1, journals.get(0).lastSequence(), 0, nowNs);
     }
     cycle(standby, toStandby);
   }
@@ -273,7 +273,7 @@ public final class RelayPair implements AutoCloseable {
       arrived.remove();
     }
     node.onDuty(nowNs);
-    node.pollIngress(limit -> 0, 1);
+    node.intake().poll(limit -> 0, 1);
     node.onDuty(nowNs);
     node.apply();
   }

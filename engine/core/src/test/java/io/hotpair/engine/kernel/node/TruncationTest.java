@@ -45,12 +45,14 @@ class TruncationTest {
       for (long i = SHARED + 1; i <= UNCOMMITTED; i++) {
         int length = writer.encode(record, 0, RecordKind.OPERATION, 5, i, OPERATION, 0, 16);
         writer.stamp(1, committed + i, 0).seal();
-        assertTrue(node.node.onCatchUpRecord(epoch, record, 0, length), "no room for record " + i);
+        assertTrue(
+            node.node.peerInbox().onCatchUpRecord(epoch, record, 0, length),
+            "no room for record " + i);
       }
       node.pass(LonePrimary.TURN_NS);
       assertEquals(List.of("open 5"), service.told);
 
-      node.node.onAck(OTHER.nodeId(), OTHER.incarnation(), epoch, last, last, 0);
+      node.node.peerInbox().onAck(OTHER.nodeId(), OTHER.incarnation(), epoch, last, last, 0);
       node.pass(LonePrimary.TURN_NS);
       assertEquals(
           LongStream.rangeClosed(1, UNCOMMITTED).mapToObj(i -> "operation 5." + i).toList(),

@@ -60,7 +60,7 @@ class CycleBudgetTest {
             throw new IllegalStateException("dropped " + clientSequence);
           }
         };
-    InProcessIngress ingress = primary.node.inProcessIngress(-7, answers, () -> {});
+    InProcessIngress ingress = primary.node.inProcess().open(-7, answers, () -> {});
     for (int i = 0; i < MANY; i++) {
       assertEquals(InProcessIngress.CLAIMED, ingress.tryClaim(OPERATION.capacity()));
       ingress.buffer().putBytes(ingress.offset(), OPERATION, 0, OPERATION.capacity());
@@ -151,7 +151,7 @@ class CycleBudgetTest {
       fillTheRing();
       node.stageNs = SLOW_NS;
       assertBrief(() -> node.adoptWith(OTHER));
-      assertBrief(() -> node.node.on(new PeerMessage.AlignRequest(OTHER, 0, 1, 0, 0)));
+      assertBrief(() -> node.node.peerInbox().on(new PeerMessage.AlignRequest(OTHER, 0, 1, 0, 0)));
       node.hear(OTHER, 1);
       for (int turns = 0; turns < MANY && answered.size() < MANY; turns++) {
         assertBrief(() -> node.node.onDuty(node.nowNs));
@@ -169,7 +169,7 @@ class CycleBudgetTest {
       assertAllAnswered();
       node.adoptWith(OTHER);
       node.stageNs = SLOW_NS;
-      node.node.on(new PeerMessage.CatchUpRequest(OTHER, 0, 1, 1, MANY));
+      node.node.peerInbox().on(new PeerMessage.CatchUpRequest(OTHER, 0, 1, 1, MANY));
       assertBrief(() -> node.node.onDuty(node.nowNs));
     }
   }
@@ -205,6 +205,6 @@ class CycleBudgetTest {
         writer.encode(
             record, 0, RecordKind.OPERATION, 5, sequence, OPERATION, 0, OPERATION.capacity());
     writer.stamp(1, sequence, 0).seal();
-    return primary.node.onCatchUpRecord(2, record, 0, length);
+    return primary.node.peerInbox().onCatchUpRecord(2, record, 0, length);
   }
 }

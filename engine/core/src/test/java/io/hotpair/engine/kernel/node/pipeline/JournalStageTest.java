@@ -56,7 +56,7 @@ class JournalStageTest {
           }
         };
     try (LonePrimary node = new LonePrimary(directory, new ScriptedService())) {
-      InProcessIngress ingress = node.node.inProcessIngress(-7, answers, () -> {});
+      InProcessIngress ingress = node.node.inProcess().open(-7, answers, () -> {});
       assertEquals(InProcessIngress.CLAIMED, ingress.tryClaim(OPERATION.capacity()));
       node.pass(LonePrimary.TURN_NS);
       List<RecordKind> journaled = node.kinds();

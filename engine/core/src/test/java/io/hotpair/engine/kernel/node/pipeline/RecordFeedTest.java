@@ -64,7 +64,7 @@ class RecordFeedTest {
   }
 
   private boolean give(int length) {
-    return node.node.onCatchUpRecord(2, record, 0, length);
+    return node.node.peerInbox().onCatchUpRecord(2, record, 0, length);
   }
 
   @Test
@@ -103,7 +103,7 @@ class RecordFeedTest {
       writer.stamp(2, held + n, 0).seal();
       assertTrue(batch.add(new RecordFlyweight().wrap(record, 0, length)));
     }
-    return node.node.onLiveRecord(batch.seal(), 0, batch.length());
+    return node.node.peerInbox().onLiveRecord(batch.seal(), 0, batch.length());
   }
 
   @Test
@@ -135,11 +135,11 @@ class RecordFeedTest {
       batch.add(new RecordFlyweight().wrap(record, 0, length));
     }
 
-    node.node.onCatchUpRecord(1, batch.seal(), 0, batch.length());
+    node.node.peerInbox().onCatchUpRecord(1, batch.seal(), 0, batch.length());
     node.pass(LonePrimary.TURN_NS);
     assertEquals(held, node.kinds().size(), "a former primary has sent it");
 
-    node.node.onCatchUpRecord(2, batch.seal(), 0, batch.length());
+    node.node.peerInbox().onCatchUpRecord(2, batch.seal(), 0, batch.length());
     node.pass(LonePrimary.TURN_NS);
     assertEquals(held + 3, node.kinds().size());
   }

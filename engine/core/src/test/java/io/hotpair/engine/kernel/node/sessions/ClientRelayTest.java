@@ -203,7 +203,7 @@ class ClientRelayTest {
       if (isFreeing && !isFreedBeforeTheRelayIsPolled) {
         freeOneSlot();
       }
-      direct += primary.pollIngress(limit -> query.getAsBoolean() ? 1 : 0, 1);
+      direct += primary.intake().poll(limit -> query.getAsBoolean() ? 1 : 0, 1);
       primary.onDuty(pair.nowNs);
     }
 
@@ -221,7 +221,7 @@ class ClientRelayTest {
   }
 
   private void freeOneSlot() {
-    pair.primary.onAck(1, 1, 1, pair.primary.protocol().committed() + 1, 0, pair.nowNs);
+    pair.primary.peerInbox().onAck(1, 1, 1, pair.primary.protocol().committed() + 1, 0, pair.nowNs);
     pair.primary.onDuty(pair.nowNs);
     pair.primary.apply();
   }
@@ -325,7 +325,7 @@ class ClientRelayTest {
     pair.isPrimaryStalled = true;
     pair.offer(1, 1);
     pair.pass(5 * DELAY_NS);
-    pair.standby.onAck(0, 1, 1, pair.primary.applied(), 0, pair.nowNs);
+    pair.standby.peerInbox().onAck(0, 1, 1, pair.primary.applied(), 0, pair.nowNs);
     pair.pass(HOPS_NS);
     pair.isPrimaryStalled = false;
     pair.pass(2 * DELAY_NS);

@@ -45,7 +45,7 @@ class DelayedAnswersTest {
   }
 
   private void has(long clientSequence, int firstNodeId) {
-    primary.hear(ingress -> primary.node.onAnswered(SESSION, clientSequence, firstNodeId));
+    primary.hear(ingress -> primary.node.intake().onAnswered(SESSION, clientSequence, firstNodeId));
     primary.pass(LonePrimary.TURN_NS);
   }
 

@@ -60,7 +60,7 @@ class InProcessClientsTest {
   @Test
   void shouldGiveEachAcceptedOperationOneTruthfulCallbackWhenTheNodeStops() {
     try (LonePrimary primary = new LonePrimary(directory, new ScriptedService())) {
-      InProcessIngress ingress = primary.node.inProcessIngress(-7, answers, () -> {});
+      InProcessIngress ingress = primary.node.inProcess().open(-7, answers, () -> {});
       offer(ingress);
       primary.pass(LonePrimary.TURN_NS);
       primary.adoptWith(new Member(1, 3));
@@ -68,14 +68,14 @@ class InProcessClientsTest {
       primary.pass(LonePrimary.TURN_NS);
       offer(ingress); // never sequenced
       claim(ingress); // committed after the stop
-      assertTrue(primary.node.hasInProcessPending());
+      assertTrue(primary.node.inProcess().hasPending());
 
-      primary.node.endInProcess();
-      primary.node.endInProcess();
+      primary.node.inProcess().end();
+      primary.node.inProcess().end();
       assertEquals(4, ingress.commit());
 
       assertEquals(List.of("answer 1", "unknown 2", "dropped 3", "dropped 4"), calls);
-      assertFalse(primary.node.hasInProcessPending());
+      assertFalse(primary.node.inProcess().hasPending());
       assertEquals(InProcessIngress.NOT_PRIMARY, ingress.tryClaim(1));
     }
   }
@@ -85,12 +85,12 @@ class InProcessClientsTest {
     ScriptedService service = new ScriptedService();
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       for (int i = 1; i <= LonePrimary.RING_SIZE; i++) {
-        claim(primary.node.inProcessIngress(-100 - i, answers, () -> {}));
+        claim(primary.node.inProcess().open(-100 - i, answers, () -> {}));
         primary.pass(0);
       }
       primary.open(5);
       primary.offer(5, 1, OPERATION);
-      offer(primary.node.inProcessIngress(-7, answers, () -> {}));
+      offer(primary.node.inProcess().open(-7, answers, () -> {}));
       primary.pass(LonePrimary.TURN_NS);
       assertTrue(primary.sent.contains("OK 5.1"), primary.sent::toString);
       assertEquals(List.of("answer 1"), calls);
@@ -101,7 +101,7 @@ class InProcessClientsTest {
   void shouldAnswerACommitThatComesAfterTwoChangesOfPrimary() {
     Member other = new Member(1, 3);
     try (LonePrimary primary = new LonePrimary(directory, new ScriptedService())) {
-      InProcessIngress ingress = primary.node.inProcessIngress(-7, answers, () -> {});
+      InProcessIngress ingress = primary.node.inProcess().open(-7, answers, () -> {});
       claim(ingress);
       primary.pass(LonePrimary.TURN_NS);
       primary.adoptWith(other);
@@ -119,9 +119,9 @@ class InProcessClientsTest {
   @Test
   void shouldAnswerACommitThatFindsTheRingFull() {
     try (LonePrimary primary = new LonePrimary(directory, new ScriptedService())) {
-      InProcessIngress late = primary.node.inProcessIngress(-7, answers, () -> {});
+      InProcessIngress late = primary.node.inProcess().open(-7, answers, () -> {});
       claim(late);
-      InProcessIngress busy = primary.node.inProcessIngress(-8, answers, () -> {});
+      InProcessIngress busy = primary.node.inProcess().open(-8, answers, () -> {});
       int accepted = 0;
       for (; busy.tryClaim(OPERATION.capacity()) == InProcessIngress.CLAIMED; accepted++) {
         busy.buffer().putBytes(busy.offset(), OPERATION, 0, OPERATION.capacity());
@@ -141,7 +141,7 @@ class InProcessClientsTest {
   @Test
   void shouldIgnoreAWriteAfterTheCommit() {
     try (LonePrimary primary = new LonePrimary(directory, new ScriptedService())) {
-      InProcessIngress ingress = primary.node.inProcessIngress(-7, answers, () -> {});
+      InProcessIngress ingress = primary.node.inProcess().open(-7, answers, () -> {});
       claim(ingress);
       MutableDirectBuffer kept = ingress.buffer();
       ingress.commit();
@@ -154,7 +154,7 @@ class InProcessClientsTest {
   @Test
   void shouldRefuseCommitAndAbortWithoutAClaimAndDamageNothing() {
     try (LonePrimary primary = new LonePrimary(directory, new ScriptedService())) {
-      InProcessIngress ingress = primary.node.inProcessIngress(-7, answers, () -> {});
+      InProcessIngress ingress = primary.node.inProcess().open(-7, answers, () -> {});
       offer(ingress);
       assertThrows(IllegalStateException.class, ingress::commit);
       assertThrows(IllegalStateException.class, ingress::abort);
@@ -169,7 +169,7 @@ class InProcessClientsTest {
   @Test
   void shouldForgetAClientThatIsClosedAfterItsSessionHasEnded() {
     try (LonePrimary primary = new LonePrimary(directory, new ScriptedService())) {
-      InProcessIngress live = primary.node.inProcessIngress(-7, answers, () -> {});
+      InProcessIngress live = primary.node.inProcess().open(-7, answers, () -> {});
       InProcessClients clients = new InProcessClients();
       clients.register(-7, live, null, answers);
       clients.onClosed(-7);

@@ -92,7 +92,7 @@ class SessionEndTest {
   void shouldSendADelayedAnswerBeforeTheNoticeAndRepeatTheNotice() {
     Member standby = new Member(1, 3);
     primary.adoptWith(standby);
-    primary.hear(ingress -> primary.node.onAnswered(SESSION, 1, standby.nodeId()));
+    primary.hear(ingress -> primary.node.intake().onAnswered(SESSION, 1, standby.nodeId()));
     primary.pass(LonePrimary.TURN_NS);
     primary.offer(SESSION, 2, CLOSE);
     primary.offer(SESSION, 3, KEEP);

@@ -104,7 +104,7 @@ final class EmbeddedClient {
 
   /** Ends the sessions as a replica does that is closed. */
   void onStop() {
-    node.pipeline().endInProcess();
+    node.pipeline().inProcess().end();
     paused.forEach(Connection::commit);
     paused.clear();
     if (!isIdle()) {
@@ -134,8 +134,8 @@ final class EmbeddedClient {
           previous != null && random.happens(0.5) ? previous.resume() : SessionName.of(NAME);
       ingress =
           random.happens(0.5)
-              ? node.pipeline().namedIngress(id, name.withAnswersAfter(0), this, () -> {})
-              : node.pipeline().inProcessIngress(id, this, () -> {});
+              ? node.pipeline().inProcess().openNamed(id, name.withAnswersAfter(0), this, () -> {})
+              : node.pipeline().inProcess().open(id, this, () -> {});
     }
 
     private boolean isMisusing() {

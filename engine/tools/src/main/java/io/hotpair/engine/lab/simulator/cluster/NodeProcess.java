@@ -178,7 +178,7 @@ final class NodeProcess {
     apply();
     embedded.step();
     streams.receiveClients(adapters.isReceivingClients(node.monotonicNs()));
-    pipeline.pollIngress(limit -> poll(StreamType.INGRESS, limit), INGRESS_LIMIT);
+    pipeline.intake().poll(limit -> poll(StreamType.INGRESS, limit), INGRESS_LIMIT);
     if (pipeline.isDutyDue()) {
       pipeline.onDuty(readClock());
     }

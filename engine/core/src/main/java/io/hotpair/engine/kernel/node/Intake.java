@@ -1,0 +1,70 @@
+package io.hotpair.engine.kernel.node;
+
+import io.hotpair.engine.kernel.node.links.LinkFeeds;
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.pipeline.Pipeline;
+import io.hotpair.engine.kernel.node.sessions.Egress;
+import io.hotpair.engine.kernel.node.sessions.IngressFeed;
+import java.util.function.IntUnaryOperator;
+
+/**
+ * Decides when a node takes operations from its clients and links. Used on the sequencing thread.
+ */
+public final class Intake {
+  private final ReplicaProtocol protocol;
+  private final SharedRole sharedRole;
+  private final Pipeline pipeline;
+  private final IngressFeed ingress;
+  private final RelayInbox relayInbox;
+  private final LinkFeeds links;
+  private final Egress egress;
+
+  Intake(
+      ReplicaProtocol protocol,
+      SharedRole sharedRole,
+      Pipeline pipeline,
+      IngressFeed ingress,
+      RelayInbox relayInbox,
+      LinkFeeds links,
+      Egress egress) {
+    this.protocol = protocol;
+    this.sharedRole = sharedRole;
+    this.pipeline = pipeline;
+    this.ingress = ingress;
+    this.relayInbox = relayInbox;
+    this.links = links;
+    this.egress = egress;
+  }
+
+  /**
+   * Polls links and clients for new operations. Does nothing while the journal is being replayed,
+   * or while a new primary is sequencing its pending operations.
+   *
+   * @param clients a function that polls the clients. It is given {@code limit}, passes at most
+   *     that many operations to {@link Node#ingress}, and returns how many it passed.
+   */
+  public int poll(IntUnaryOperator clients, int limit) {
+    boolean isStopped = sharedRole.isIntakeStopped() && protocol.isSequencing();
+    ingress.pauseIntake(isStopped);
+    boolean isTaking = pipeline.isReplayed() && (isStopped || ingress.onDuty());
+    boolean isFollowing = pipeline.isReplayed() && sharedRole.isConnected();
+    int rules = pipeline.rules().inForce().hotpair();
+    // Links continue while intake is paused, because a cycle of links would otherwise deadlock.
+    int work = links.poll(isFollowing, sharedRole.hasSpaceForLinks(), rules);
+    work += isTaking && relayInbox.mayPollClients() ? clients.applyAsInt(limit) : 0;
+    ingress.watchBacklog();
+    return work;
+  }
+
+  /**
+   * Handles a client's acknowledgement of all answers up to {@code clientSequence}. Call this only
+   * within {@link #poll}.
+   *
+   * @param byNodeId the node whose copy of the latest answer arrived first.
+   */
+  public void onAnswered(long sessionId, long clientSequence, int byNodeId) {
+    ingress.noteAlive(sessionId);
+    egress.onAnswered(sessionId, clientSequence, byNodeId == protocol.self().nodeId());
+  }
+}
