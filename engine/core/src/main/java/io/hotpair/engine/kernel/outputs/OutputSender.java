@@ -198,6 +198,8 @@ public final class OutputSender {
    * that were examined.
    */
   private int send(Subscriber subscriber) {
+    assert isFlushed() : "an output is logged before it is sent (O4)";
+    assert !subscriber.isLagging() : "only one thread owns a feed";
     Feed feed = subscriber.feed;
     feed.share(clients, subscriber.latest.number());
     long last = streams.lastNumber(feed.streamId());
@@ -370,6 +372,7 @@ public final class OutputSender {
   }
 
   private void checkSubscribers(long nowNs, boolean isAnswering) {
+    assert byId.size() == subscribers.size() : "each subscriber is listed once";
     long currentEpoch = publishedEpoch.getAndSet(0);
     for (int i = subscribers.size() - 1; i >= 0; i--) { // an iterator would be allocated each time
       Subscriber subscriber = subscribers.get(i);

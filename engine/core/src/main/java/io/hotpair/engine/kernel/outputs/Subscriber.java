@@ -20,7 +20,16 @@ final class Subscriber extends SendQueue.Sender {
     CAUGHT_UP,
     /** The thread of {@link LaggingFeeds} owns the feed. */
     LAGGING,
-    REMOVED
+    REMOVED;
+
+    boolean mayBecome(State next) {
+      return switch (next) {
+        case SENDING -> this == CAUGHT_UP || this == LAGGING;
+        case CAUGHT_UP -> this == SENDING;
+        case LAGGING -> this == SENDING || this == CAUGHT_UP;
+        case REMOVED -> true;
+      };
+    }
   }
 
   final AheadCheck ahead = new AheadCheck();

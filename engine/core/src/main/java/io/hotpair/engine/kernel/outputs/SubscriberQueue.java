@@ -18,6 +18,8 @@ final class SubscriberQueue {
   private final Long2ObjectHashMap<List<Subscriber>> caughtUpByStream = new Long2ObjectHashMap<>();
 
   void move(Subscriber subscriber, State to) {
+    assert subscriber.state.mayBecome(to)
+        : "a feed cannot go from " + subscriber.state + " to " + to;
     subscriber.state = to;
     long streamId = subscriber.feed.streamId();
     switch (to) {

@@ -69,6 +69,7 @@ final class RefusedClients {
     UnsafeBuffer why = new UnsafeBuffer(reason.getBytes(StandardCharsets.UTF_8));
     refusals[next] = new Refusal(sessionId, untilNs, channel, why);
     count++;
+    assert count <= MAX_REFUSALS : "a new refusal evicts the oldest";
     next = (next + 1) % MAX_REFUSALS;
   }
 

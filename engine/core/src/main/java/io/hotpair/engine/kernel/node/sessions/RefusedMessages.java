@@ -60,6 +60,7 @@ final class RefusedMessages {
           new Message(status, number, sequence, new UnsafeBuffer(copy), budget.clock.nanoTime()));
       bytes += length;
       budget.freeBytes -= length;
+      assert budget.freeBytes >= 0 : "the kept messages fit their budget";
     }
   }
 
@@ -94,6 +95,7 @@ final class RefusedMessages {
     int length = messages.remove().payload().capacity();
     bytes -= length;
     budget.freeBytes += length;
+    assert bytes == 0 || !isEmpty() : "an empty queue has returned all its bytes";
   }
 
   boolean isEmpty() {

@@ -100,6 +100,7 @@ final class SessionEgress extends SendQueue.Sender {
       DirectBuffer terms,
       SendQueue queue,
       RefusedMessages.Budget budget) {
+    assert session.isRemote() : "only a remote client has a channel";
     refused = new RefusedMessages(budget);
     this.queue = queue;
     this.session = session;
@@ -177,6 +178,7 @@ final class SessionEgress extends SendQueue.Sender {
    * whether any answer is still delayed.
    */
   boolean sendDelayed(boolean isAll) {
+    assert isWaiting : "a session is in the queue of delayed answers once";
     lastDue = isAll || isClosedByService() ? session.lastClientSequence() : lastDueNext;
     sendOrQueue();
     isWaiting = firstUnsent != 0 && lastDue < session.lastClientSequence();
@@ -372,6 +374,8 @@ final class SessionEgress extends SendQueue.Sender {
 
   private Result send(
       Status status, long clientSequence, long sequence, DirectBuffer buffer, int length) {
+    assert state != State.ENDED : "nothing is sent on a closed channel";
+    assert status != Status.OK || !state.isOpenedDue() : "SESSION_OPENED precedes the answers";
     isUnflushed |= status == Status.OK;
     return channel.send(status, session.id(), clientSequence, sequence, buffer, 0, length);
   }
