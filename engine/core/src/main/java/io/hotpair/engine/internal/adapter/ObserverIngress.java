@@ -1,7 +1,8 @@
 package io.hotpair.engine.internal.adapter;
 
+import io.hotpair.engine.kernel.model.Generations;
+import io.hotpair.engine.kernel.model.WireVersion5;
 import io.hotpair.engine.kernel.node.Node;
-import io.hotpair.engine.kernel.state.Generations;
 import io.hotpair.transport.message.IngressHandler;
 import io.hotpair.transport.message.PositionQuery;
 import org.agrona.DirectBuffer;
@@ -27,7 +28,7 @@ final class ObserverIngress implements IngressHandler {
       DirectBuffer buffer,
       int offset,
       int length) {
-    if (sessionId <= 0 || !Generations.isSequence(atLeast)) {
+    if (sessionId <= 0 || WireVersion5.needsSequencedQuery(atLeast)) {
       return true; // only the primary can sequence a query
     }
     if (atLeast > node.protocol().committed()) {

@@ -5,7 +5,7 @@ import io.hotpair.engine.kernel.model.ClusterMetadata;
 import io.hotpair.engine.kernel.model.ProcessRegistration;
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.model.Timeline;
-import io.hotpair.engine.kernel.model.WireVersions;
+import io.hotpair.engine.kernel.model.WireVersion5;
 import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
 import io.hotpair.engine.protocol.Member;
 import java.nio.BufferOverflowException;
@@ -132,7 +132,7 @@ final class SlotMetadataCodec {
           new ProcessRegistration(new Member(bytes.getInt(), bytes.getLong()), storage(bytes)));
     }
     // Earlier releases did not write these fields.
-    int wireVersion = bytes.hasRemaining() ? WireVersions.ofStored(bytes.getInt()) : 0;
+    int wireVersion = bytes.hasRemaining() ? WireVersion5.ofStored(bytes.getInt()) : 0;
     long lossEpoch = bytes.hasRemaining() ? bytes.getLong() : 0;
     Timeline timeline =
         bytes.hasRemaining() ? Timeline.read(index -> bytes.getLong()) : Timeline.ROOT;

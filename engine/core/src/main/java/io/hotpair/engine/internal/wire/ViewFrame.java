@@ -5,7 +5,7 @@ import io.hotpair.engine.kernel.model.ProcessRegistration;
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.model.Timeline;
-import io.hotpair.engine.kernel.model.WireVersions;
+import io.hotpair.engine.kernel.model.WireVersion5;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.sbe.ViewDecoder;
@@ -161,10 +161,9 @@ public final class ViewFrame {
         List.copyOf(former),
         List.copyOf(registrations),
         decoder.forcedNodeId(),
-        WireVersions.ofStored(decoder.wireVersion()),
+        WireVersion5.ofStored(decoder.wireVersion()),
         Timeline.read(decoder::timeline),
-        // A watchdog of wire version 5 reveals only a forced promotion in the current epoch.
-        Math.max(decoder.lossEpoch(), view.isForced() ? view.epoch() : 0));
+        WireVersion5.lossEpoch(decoder.lossEpoch(), view));
   }
 
   private static StorageIdentity storage(ViewDecoder.MembersDecoder entry) {

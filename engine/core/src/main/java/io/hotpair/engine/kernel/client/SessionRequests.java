@@ -1,8 +1,8 @@
 package io.hotpair.engine.kernel.client;
 
+import io.hotpair.engine.kernel.model.Generations;
 import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.model.RulesFeature;
-import io.hotpair.engine.kernel.state.Generations;
 import io.hotpair.engine.kernel.state.OperationChecksums;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.journal.sbe.QueryEncoder;

@@ -130,7 +130,7 @@ public record ClusterMetadata(
    */
   public ClusterMetadata starting(Timeline next) {
     return in(next, next.id())
-        .withWire(Math.max(wireVersion, Timeline.FIRST_WIRE_VERSION))
+        .withWire(WireVersion5.raisedForTimelines(wireVersion))
         .with(
             registrations.stream()
                 .map(each -> new ProcessRegistration(each.member(), each.storage().settled()))

@@ -19,9 +19,6 @@ public record Timeline(long id, List<Long> ancestors) {
   /** The number of ancestors that a timeline remembers. An older one counts as unrelated. */
   public static final int MAX_ANCESTORS = 7;
 
-  /** The first wire version whose builds store timelines. */
-  public static final int FIRST_WIRE_VERSION = 6;
-
   /** The timeline of a new cluster, and of all data from builds without timelines. */
   public static final Timeline ROOT = new Timeline(0, List.of());
 

@@ -6,15 +6,6 @@ public record WireVersions(int oldest, int newest) {
   public static final WireVersions UNKNOWN = new WireVersions(0, 0);
 
   /**
-   * Returns the cluster's wire version for a value that was read from disk. This build cannot
-   * communicate in version 4, but must open what such a cluster has stored. Version 5 excludes no
-   * process that version 4 accepts.
-   */
-  public static int ofStored(int version) {
-    return version == 4 ? 5 : version;
-  }
-
-  /**
    * Returns why a process with this build cannot join the cluster, including the remedy, or null if
    * it can join. A build that no longer supports the cluster's wire version is refused, because a
    * node that is down may return and use that version. A build whose newest version is one below

@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.state;
 
+import io.hotpair.engine.kernel.model.Generations;
 import io.hotpair.engine.kernel.state.Session.Naming;
 import io.hotpair.engine.session.SessionName;
 import io.hotpair.journal.sbe.NameResult;

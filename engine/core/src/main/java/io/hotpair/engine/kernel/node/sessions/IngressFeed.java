@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.node.sessions;
 
 import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.model.RulesFeature;
+import io.hotpair.engine.kernel.model.WireVersion5;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
@@ -13,7 +14,6 @@ import io.hotpair.engine.kernel.node.ring.RefusalCause;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
 import io.hotpair.engine.kernel.node.ring.SlotState;
 import io.hotpair.engine.kernel.node.ring.WaitingRequests;
-import io.hotpair.engine.kernel.state.Generations;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.service.CloseReason;
@@ -249,9 +249,7 @@ public final class IngressFeed {
       DirectBuffer buffer,
       int offset,
       int length) {
-    if (!Generations.isSequence(atLeast)) {
-      // Clients of wire version 5 take their name's generation for a sequence. No state ever
-      // reaches that number, and only a sequenced query is sure to be recent enough.
+    if (WireVersion5.needsSequencedQuery(atLeast)) {
       onSequencedQuery(sessionId, number, isAgain, buffer, offset, length);
     } else {
       onLocalQuery(sessionId, number, atLeast, isAgain, null, buffer, offset, length);

@@ -7,6 +7,7 @@ import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.RegistrationResponse;
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.model.Timeline;
+import io.hotpair.engine.kernel.model.WireVersion5;
 import io.hotpair.engine.kernel.watchdog.ports.Register;
 import io.hotpair.engine.kernel.watchdog.ports.WatchdogEvents;
 import io.hotpair.engine.kernel.watchdog.status.AwaitedNode;
@@ -276,7 +277,7 @@ public final class Registrar {
     if (!timeline.covers(request.timeline())) {
       return RejectionTexts.otherTimeline(request, timeline);
     }
-    if (!timeline.isRoot() && request.wire().newest() < Timeline.FIRST_WIRE_VERSION) {
+    if (!timeline.isRoot() && WireVersion5.lacksTimelines(request.wire().newest())) {
       return RejectionTexts.withoutTimelines(request, timeline);
     }
     if (request.registerId() > register.id()) {

@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.watchdog.suspicion;
 
+import io.hotpair.engine.kernel.model.WireVersion5;
 import io.hotpair.engine.protocol.View;
 
 /**
@@ -67,13 +68,12 @@ final class BadLinks {
     return hasSuccessor && !hearsWatchdog(primary);
   }
 
-  /** Builds of wire version 5 do not report enough to tell a busy link from a bad one. */
   private static boolean isJudged(NodeWatch node, View view) {
     NodeReport report = node.report();
     return !node.isSuspected()
         && view.names(node.nodeId(), report.incarnation())
         && report.epoch() == view.epoch()
-        && report.receivedBytes() >= 0;
+        && !WireVersion5.omitsReceivedBytes(report.receivedBytes());
   }
 
   private boolean isRunning(NodeWatch node) {

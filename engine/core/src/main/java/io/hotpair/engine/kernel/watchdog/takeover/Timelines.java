@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.watchdog.takeover;
 import io.hotpair.engine.kernel.model.ProcessIds;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.Timeline;
+import io.hotpair.engine.kernel.model.WireVersion5;
 import io.hotpair.engine.kernel.watchdog.ports.WatchdogEvents;
 import io.hotpair.engine.kernel.watchdog.status.Blocker;
 import io.hotpair.engine.kernel.watchdog.status.Reason;
@@ -134,7 +135,7 @@ public final class Timelines {
 
   public void onBuild(int processId, int newestWire) {
     long bit = 1L << processId;
-    oldBuilds = newestWire < Timeline.FIRST_WIRE_VERSION ? oldBuilds | bit : oldBuilds & ~bit;
+    oldBuilds = WireVersion5.lacksTimelines(newestWire) ? oldBuilds | bit : oldBuilds & ~bit;
   }
 
   /** Returns the processes that last ran a build without timelines. */

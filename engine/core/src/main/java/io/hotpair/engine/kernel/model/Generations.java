@@ -1,4 +1,4 @@
-package io.hotpair.engine.kernel.state;
+package io.hotpair.engine.kernel.model;
 
 import java.util.concurrent.TimeUnit;
 
@@ -19,7 +19,7 @@ public final class Generations {
   private Generations() {}
 
   /** Returns the generation for a record, given the last one that any name has had. */
-  static long next(long last, long timestampNs) {
+  public static long next(long last, long timestampNs) {
     return Math.max(last + 1, BASE + TimeUnit.NANOSECONDS.toMicros(Math.max(0, timestampNs)));
   }
 
