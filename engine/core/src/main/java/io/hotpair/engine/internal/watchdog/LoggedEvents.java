@@ -367,7 +367,7 @@ final class LoggedEvents implements WatchdogEvents {
         awaited.isPending(),
         "waitsFor",
         awaited.processes());
-    if (awaited.isPending()) {
+    if (awaited.isBlocked()) {
       notices.raise(NoticeCode.WIRE_UPGRADE_PENDING, WIRE, awaited.text());
     } else {
       notices.clear(WIRE);

@@ -12,6 +12,7 @@ import io.hotpair.engine.kernel.watchdog.status.Blocker;
 import io.hotpair.engine.kernel.watchdog.status.BlockerTexts;
 import io.hotpair.engine.kernel.watchdog.status.GrantReason;
 import io.hotpair.engine.kernel.watchdog.status.Reason;
+import io.hotpair.engine.kernel.watchdog.status.WireAwaited;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.io.IOException;
@@ -76,6 +77,17 @@ class LoggedEventsTest {
   private List<String> keysAfter(long ns) {
     notices.tell(System.nanoTime() + ns);
     return notices.current().stream().map(Notice::key).toList();
+  }
+
+  @Test
+  void shouldNoteAWireUpgradeOnlyWhileAProcessBlocksIt() {
+    LoggedEvents watchdog = startWith(WHOLE);
+    watchdog.wire(new WireAwaited(5, 6, 0b10, 0), 0);
+    assertEquals(List.of("wire"), keysAfter(Notices.SETTLING_NS));
+    watchdog.wire(new WireAwaited(6, 7, 0, 0), 0);
+    assertEquals(List.of(), keysAfter(Notices.SETTLING_NS));
+    watchdog.wire(new WireAwaited(7, 8, 0, 0b10), 0);
+    assertEquals(List.of("wire"), keysAfter(Notices.SETTLING_NS));
   }
 
   @Test

@@ -112,7 +112,7 @@ public final class WireRule {
     }
     checkedAtNs = nowNs;
     update(nowNs);
-    if (awaited.isPending() && (awaited.away() | awaited.older()) == 0) {
+    if (awaited.isPending() && !awaited.isBlocked()) {
       rise(nowNs);
     }
     // Just after the start, every process would be reported as absent.

@@ -21,6 +21,14 @@ public record WireAwaited(int version, int next, long away, long older) {
     return next > version;
   }
 
+  /**
+   * Returns whether the upgrade waits for a process. A cluster that is several versions behind
+   * rises one at a time, and waits for no process between the steps.
+   */
+  public boolean isBlocked() {
+    return (away | older) != 0;
+  }
+
   /** The processes that the upgrade waits for, each with the reason. */
   public List<String> processes() {
     return speakers(away | older)
