@@ -280,7 +280,9 @@ public final class SnapshotManager {
       // Only a mismatch or a failed restore stops pruning. The next snapshot reports a lasting
       // cause.
       goal = null;
-      proof.allowPruning("the proof could not run: " + SnapshotException.describe(cause));
+      if (proof.pruning() == Pruning.UNDECIDED) {
+        proof.allowPruning("the proof could not run");
+      }
     } else {
       String why = SnapshotException.describe(cause);
       events.onNotTaken(failed.sequence(), why);

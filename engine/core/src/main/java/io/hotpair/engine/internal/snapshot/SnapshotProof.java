@@ -95,7 +95,11 @@ public final class SnapshotProof {
     State previous = state;
     state = next;
     pruning = nextPruning;
-    events.onProofTransition(previous, next, nextPruning, reason);
+    try {
+      events.onProofTransition(previous, next, nextPruning, reason);
+    } catch (OutOfMemoryError e) {
+      // A query can fill the heap for a while. That must neither stop the node nor hide a verdict.
+    }
   }
 
   /**
@@ -176,7 +180,7 @@ public final class SnapshotProof {
     transition(
         hasFailed(version) ? State.FAILED : state,
         Pruning.STOPPED,
-        "the snapshots of service version " + serviceVersion + " are faulty");
+        "a snapshot of this launch is faulty");
   }
 
   void stopPruning(String reason) {

@@ -346,7 +346,11 @@ public final class Snapshotter {
       heap.onFailure(cause);
     }
     boolean isFaultOfSnapshot = isFaultOfSnapshot(cause);
-    forget(); // Free the memory before anything is logged.
+    try {
+      forget(); // Free the memory before anything is logged.
+    } catch (OutOfMemoryError e) {
+      // Only measuring the heap has failed. The proof must still get its verdict.
+    }
     if (isFaultOfSnapshot && origin.isOwn()) {
       proof.onOwnSnapshotFaulty(origin.serviceVersion());
     } else if (isFaultOfSnapshot) {

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.agrona.MutableDirectBuffer;
@@ -42,8 +43,13 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
 
   private static final long MIB = 1 << 20;
 
-  private record FixedHeap(long maxBytes, long usedBytes, long retainedBytes, DoubleSupplier direct)
-      implements Heap {
+  private record FixedHeap(
+      long maxBytes, long usedBytes, LongSupplier retained, DoubleSupplier direct) implements Heap {
+    @Override
+    public long retainedBytes() {
+      return retained.getAsLong();
+    }
+
     @Override
     public double directShare() {
       return direct.getAsDouble();
@@ -75,6 +81,8 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
   private long instanceBytes;
   private long usedBytes;
   private DoubleSupplier directShare = () -> 0;
+  private LongSupplier retainedBytes = () -> 0;
+  private boolean isLogFailing;
   private boolean leavesBytesUnwritten;
   private ShadowState live;
   private boolean hasLiveDigests = true;
@@ -108,7 +116,12 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
     var subject = new Snapshotter.Subject(tracked, "test", SnapshotFixture.WINDOW);
     HeapGuard heap =
         new HeapGuard(
-            new FixedHeap(100 * MIB, usedBytes, 0, () -> directShare.getAsDouble()), instanceBytes);
+            new FixedHeap(
+                100 * MIB,
+                usedBytes,
+                () -> retainedBytes.getAsLong(),
+                () -> directShare.getAsDouble()),
+            instanceBytes);
     manager =
         new SnapshotManager(
             new Snapshotter(
@@ -338,6 +351,32 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
   }
 
   @Test
+  void shouldKeepTheVerdictIfLoggingRunsOutOfHeap() {
+    node.maker.rules(ReplicatedState.RULES, 1);
+    storeUnproven(Mistake.EMPTY_SNAPSHOT);
+    launch(Mistake.EMPTY_SNAPSHOT);
+    isLogFailing = true;
+    work();
+    assertEquals(List.of("proof failed"), events);
+    assertEquals(1, node.firstSequence());
+  }
+
+  @Test
+  void shouldKeepTheVerdictIfDiscardingRunsOutOfHeap() {
+    launch(Mistake.EMPTY_SNAPSHOT);
+    LongSupplier failingOnce =
+        () -> {
+          retainedBytes = () -> 0;
+          throw new OutOfMemoryError();
+        };
+    onRead = () -> retainedBytes = failingOnce;
+    appendAndWork();
+    appendAndWork();
+    assertEquals(List.of("proof failed"), events);
+    assertEquals(1, node.firstSequence());
+  }
+
+  @Test
   void shouldNotBlameTheServiceForALackOfDirectMemory() {
     launch(Mistake.NONE);
     onRead =
@@ -470,6 +509,9 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
       SnapshotProof.State to,
       SnapshotProof.Pruning pruning,
       String reason) {
+    if (isLogFailing) {
+      throw new OutOfMemoryError();
+    }
     transitions.add(to + " " + pruning);
   }
 
