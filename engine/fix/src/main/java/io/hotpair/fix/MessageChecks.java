@@ -53,7 +53,7 @@ final class MessageChecks {
         throw new Refusal(
             0, CompIDProblem, "SenderCompID and TargetCompID must be those of the Logon");
       }
-      // A message after a gap is checked in its turn. It must not be rejected now and then trade.
+      // A message after a gap is checked later. If it were rejected here, its resend could trade.
       if (isNext
           || isInResetMode
           || (sequence < session.next && Fields.isYes(message, PossDupFlag))) {
