@@ -219,4 +219,15 @@ class TradingDayTest {
     assertFalse(history.hasNoReportIn(2, 3));
     assertFalse(history.hasNoReportIn(3, 4));
   }
+
+  @Test
+  void shouldNotLetAReplaceRenewAnOrderThatWaitsToExpire() {
+    logOn(EXPIRING, 1);
+    for (int i = 0; i <= FixOrders.MAX_EXPIRIES; i++) {
+      say('D', order("bid" + i, 1));
+    }
+    served.sleep(DAY_NS);
+    List<String> said = say('G', order("renewed", 1) + "41=bid" + FixOrders.MAX_EXPIRIES + "|");
+    assertEquals("35=9|11=renewed", said.get(FixOrders.MAX_EXPIRIES));
+  }
 }
