@@ -171,6 +171,6 @@ public final class HeapGuard {
             + finding
             + " in the heap of "
             + (heap.maxBytes() >> 20)
-            + " MiB; set -Xmx to at least 2.5 times the size of the state");
+            + " MiB; set -Xmx to at least 4 times the size of the state");
   }
 }
