@@ -93,11 +93,8 @@ public final class HeapGuard {
     long used = heap.oldBytes();
     // The snapshot's length says nothing here, because a service may preallocate its pools.
     long state = initialBytes + Math.max(0, used - baselineBytes) / 2;
-    return hasDirectRoom() && (state < reserveBytes || fits(used, (long) (PROOF_ROOM * state)));
-  }
-
-  private boolean hasDirectRoom() {
-    return heap.directShare() <= 2 / (2 + PROOF_ROOM);
+    return heap.directShare() <= 2 / (2 + PROOF_ROOM)
+        && (state < reserveBytes || fits(used, (long) (PROOF_ROOM * state)));
   }
 
   private boolean fits(long usedBytes, long neededBytes) {
@@ -126,27 +123,10 @@ public final class HeapGuard {
             : null;
   }
 
-  /** Records why the second instance failed. */
+  /** Records why the second instance failed. A service may wrap the error. */
   void onFailure(Throwable cause) {
-    wasExhausted |= isOutOfMemory(cause);
-  }
-
-  /**
-   * Records why a restore failed for which there was room. Running out of memory is then the
-   * snapshot's fault, typically a misread length, unless the memory has really filled up. {@link
-   * #check} detects that for the heap, and this method for direct memory.
-   */
-  void onFailureDespiteRoom(Throwable cause) {
-    try {
-      wasExhausted |= isOutOfMemory(cause) && !hasDirectRoom();
-    } catch (OutOfMemoryError e) {
-      // The restore has left no heap for measuring. The caller must still drop the instance.
-    }
-  }
-
-  /** A service may wrap the error. */
-  private static boolean isOutOfMemory(Throwable cause) {
-    return cause instanceof OutOfMemoryError || cause.getCause() instanceof OutOfMemoryError;
+    wasExhausted |=
+        cause instanceof OutOfMemoryError || cause.getCause() instanceof OutOfMemoryError;
   }
 
   /** Returns whether the latest second instance ran out of memory. */

@@ -13,8 +13,16 @@ public final class ServiceInstances {
     try {
       service.onInstanceDiscarded();
     } catch (Throwable e) { // nothing depends on the instance any more
+      report(service, e);
+    }
+  }
+
+  private static void report(ReplicatedService service, Throwable failure) {
+    try {
       System.err.println(
-          "hotpair: " + service.getClass().getName() + ".onInstanceDiscarded threw " + e);
+          "hotpair: " + service.getClass().getName() + ".onInstanceDiscarded threw " + failure);
+    } catch (OutOfMemoryError e) {
+      // The instance may fill the heap. Only the caller can free it, by dropping the instance.
     }
   }
 

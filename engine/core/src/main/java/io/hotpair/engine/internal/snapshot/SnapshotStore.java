@@ -374,8 +374,8 @@ public final class SnapshotStore {
   void deleteQuietly(Path file) {
     try {
       disk.delete(file);
-    } catch (IOException e) {
-      // prepare() deletes it at the next start
+    } catch (IOException | OutOfMemoryError e) {
+      // prepare() deletes it at the next start. The error must not replace the caller's own.
     }
   }
 }

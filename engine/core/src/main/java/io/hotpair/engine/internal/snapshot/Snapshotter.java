@@ -340,9 +340,9 @@ public final class Snapshotter {
    */
   private void onFailure(Throwable cause) {
     boolean isInRestore = instance.get() != null && instance.get().isRestoring();
-    if (isInRestore && origin.hadRoom()) {
-      heap.onFailureDespiteRoom(cause);
-    } else {
+    // A restore that had room and still runs out of memory has typically misread a length. To waive
+    // the proof would let the node prune behind a snapshot that it cannot restore.
+    if (!(isInRestore && origin.hadRoom())) {
       heap.onFailure(cause);
     }
     boolean isFaultOfSnapshot = isFaultOfSnapshot(cause);

@@ -87,6 +87,7 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
   private ShadowState live;
   private boolean hasLiveDigests = true;
   private int discarded;
+  private RuntimeException discardFailure = new IllegalStateException("this must do no harm");
   private long nowNs;
 
   @BeforeEach
@@ -324,8 +325,10 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
       strings = {"Java heap space", "Cannot reserve 2000000000 bytes of direct buffer memory"})
   void shouldFailTheProofIfARestoreExhaustsAmpleMemory(String message) {
     launch(Mistake.NONE);
+    directShare = () -> 0.5;
     onRead =
         () -> {
+          directShare = () -> 0.75; // three instances, with four times the size of the state
           throw new OutOfMemoryError(message);
         };
     appendAndWork();
@@ -335,19 +338,23 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
   }
 
   @Test
-  void shouldFailTheProofIfARestoreLeavesNoHeapForMeasuring() {
+  void shouldDropAnInstanceThatLeavesNoHeapForReportingItsFailure() {
     launch(Mistake.NONE, Freeing::new);
     onRead =
         () -> {
-          directShare =
-              () -> {
-                throw new OutOfMemoryError();
+          discardFailure =
+              new IllegalStateException() {
+                @Override
+                public String getMessage() {
+                  throw new OutOfMemoryError();
+                }
               };
           throw new OutOfMemoryError();
         };
     appendAndWork();
+    manager.onInstalled(committed());
     assertEquals(List.of("proof failed"), events);
-    assertEquals(2, discarded);
+    assertEquals(2, discarded, "an instance that was kept would be discarded again");
   }
 
   @Test
@@ -378,10 +385,10 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
 
   @Test
   void shouldNotBlameTheServiceForALackOfDirectMemory() {
-    launch(Mistake.NONE);
+    launch(Mistake.NONE, Freeing::new);
+    directShare = () -> 0.8;
     onRead =
         () -> {
-          directShare = () -> 1;
           throw new OutOfMemoryError("Cannot reserve 9 bytes of direct buffer memory");
         };
     appendAndWork();
@@ -628,7 +635,7 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
     @Override
     public void onInstanceDiscarded() {
       discarded++;
-      throw new IllegalStateException("this must do no harm");
+      throw discardFailure;
     }
   }
 }
