@@ -21,8 +21,12 @@ public record Inputs(Optional<Path> orders, Optional<Path> olderBuild) {
 
   List<String> workloadOptions() {
     List<String> options = new ArrayList<>(List.of("--headline"));
-    orders.ifPresent(file -> options.addAll(List.of("--orders", file.toString())));
+    options.addAll(ordersOptions());
     return options;
+  }
+
+  List<String> ordersOptions() {
+    return orders.map(file -> List.of("--orders", file.toString())).orElse(List.of());
   }
 
   List<String> olderBuildOptions() {

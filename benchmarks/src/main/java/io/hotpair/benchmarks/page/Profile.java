@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum Profile {
   /** Several long runs of each system. */
   FULL,
-  /** Short runs: three for each of the README's figures, and otherwise one. */
+  /** Short runs, and at least two of each system that is compared with another. */
   SHORT,
   /** The smallest run that exercises a section. Its results mean nothing. */
   SMOKE;

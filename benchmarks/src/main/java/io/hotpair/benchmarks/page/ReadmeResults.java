@@ -73,8 +73,7 @@ final class ReadmeResults {
     text.append("| Measurement | Hotpair | Three-node Aeron Cluster |\n|---|---|---|\n");
     for (Line line : LINES) {
       SectionResult result = results.get(line.section());
-      // The README has no room for caveats, so it omits failed and meaningless runs.
-      if (result != null && result.failure().isEmpty() && result.profile() != Profile.SMOKE) {
+      if (isPresentable(result)) {
         text.append("| ").append(line.title().replace("RATE", rateOf(result)));
         for (Optional<Spread> spread :
             List.of(
@@ -85,7 +84,27 @@ final class ReadmeResults {
         text.append(" |\n");
       }
     }
-    return text.append('\n').toString();
+    text.append('\n');
+    SectionResult meter = results.get(Section.METER);
+    if (isPresentable(meter)) {
+      text.append("Without the scheduler, the software's own round trip takes ")
+          .append(ownLatency(meter, SectionLayout.PATH_OVER_UDP))
+          .append(" over UDP, and ")
+          .append(ownLatency(meter, SectionLayout.PATH_OVER_IPC))
+          .append(" over IPC.\n\n");
+    }
+    return text.toString();
+  }
+
+  /** The README has no room for caveats, so it omits failed and meaningless runs. */
+  private static boolean isPresentable(SectionResult result) {
+    return result != null && result.failure().isEmpty() && result.profile() != Profile.SMOKE;
+  }
+
+  private static String ownLatency(SectionResult meter, Row row) {
+    return row.in(meter.bench(), Tables.HOTPAIR)
+        .map(it -> cell(it, "µs"))
+        .orElse("an unknown time");
   }
 
   private static String cell(Spread spread, String unit) {

@@ -14,6 +14,7 @@ import java.util.Optional;
  */
 record Row(String title, String figure, String label, double divisor, boolean hasRatio) {
   private static final double US_PER_MS = 1_000;
+  private static final double NS_PER_US = 1_000;
 
   static Row of(String title, String figure) {
     return new Row(title, figure, "", 1, true);
@@ -22,6 +23,11 @@ record Row(String title, String figure, String label, double divisor, boolean ha
   /** Returns a row that shows a figure in microseconds as milliseconds. */
   static Row millis(String title, String figure) {
     return new Row(title, figure, "", US_PER_MS, true);
+  }
+
+  /** Returns a row that shows a figure in nanoseconds as microseconds. */
+  static Row micros(String title, String figure) {
+    return new Row(title, figure, "", NS_PER_US, true);
   }
 
   static Row count(String title, String figure) {

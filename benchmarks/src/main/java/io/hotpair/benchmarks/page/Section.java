@@ -12,22 +12,27 @@ public enum Section {
   HEADLINE(
       "bench compare PEERS OLDER WORKLOAD --measure cost",
       "--rate 10000 --runs 5 --warm-up 40 --seconds 20",
-      "--rate 10000 --runs 3 --warm-up 25 --seconds 4 --set hotpair.warm.up=failover",
+      "--rate 10000 --runs 2 --warm-up 25 --seconds 10 --set hotpair.warm.up=failover",
       "--rate 500 --runs 1 --warm-up 0 --seconds 0.2"),
+  METER(
+      "bench meter ORDERS OLDER",
+      "--runs 30 --warm-up 30",
+      "--runs 10 --warm-up 30",
+      "--runs 1 --warm-up 0 --seconds 0.1"),
   SATURATION(
       "bench compare PEERS WORKLOAD --measure saturation",
       "--runs 5 --warm-up 40 --seconds 10",
-      "--runs 3 --warm-up 22 --seconds 4",
+      "--runs 2 --warm-up 22 --seconds 4",
       "--runs 1 --warm-up 0 --seconds 0.2 --sessions 1,2 --in-flight 16"),
   THROUGHPUT(
-      "bench compare --peer aeron-cluster WORKLOAD --measure throughput",
+      "bench throughput WORKLOAD",
       "--start 40000 --precision 5 --runs 3 --warm-up 30 --seconds 5",
       "--start 40000 --precision 15 --runs 1 --warm-up 25 --seconds 2 --set hotpair.warm.up=failover",
       "--start 1 --p99-us 0.001 --runs 1 --warm-up 0 --seconds 1"),
   FORCED(
       "bench compare PEERS WORKLOAD --set hotpair.durability=forced",
       "--rate 10000 --runs 5 --warm-up 40 --seconds 20",
-      "--rate 10000 --runs 3 --warm-up 20 --seconds 4 --set hotpair.warm.up=failover",
+      "--rate 10000 --runs 2 --warm-up 20 --seconds 4 --set hotpair.warm.up=failover",
       "--rate 500 --runs 1 --warm-up 0 --seconds 0.2"),
   TRADERS(
       "bench traders",
@@ -41,13 +46,13 @@ public enum Section {
       "--rate 500 --runs 1 --seconds 1"),
   COLD(
       "bench compare PEERS OLDER WORKLOAD --warm-up 0",
-      "--rate 5000 --runs 5 --seconds 5",
-      "--rate 5000 --runs 3 --seconds 5",
+      "--rate 5000 --runs 10 --seconds 5",
+      "--rate 5000 --runs 6 --seconds 5",
       "--rate 500 --runs 1 --seconds 0.2"),
   BURST(
       "bench burst WORKLOAD",
       "--rate 10000 --runs 5 --warm-up 40 --seconds 10",
-      "--rate 10000 --runs 1 --warm-up 22 --seconds 3",
+      "--rate 10000 --runs 3 --warm-up 22 --seconds 3",
       "--rate 500 --runs 1 --warm-up 0 --seconds 0.2 --idle 0"),
   IDLE(
       "bench idle WORKLOAD",
@@ -57,27 +62,23 @@ public enum Section {
   SETUPS(
       "bench setups --size 100",
       "--rate 10000 --runs 5 --warm-up 40 --seconds 20",
-      "--rate 10000 --runs 1 --warm-up 12 --seconds 3 --set hotpair.warm.up=failover",
+      "--rate 10000 --runs 3 --warm-up 12 --seconds 3 --set hotpair.warm.up=failover",
       "--rate 500 --runs 1 --warm-up 0 --seconds 0.2"),
   KILLED(
       "bench compare --peer aeron-cluster --peer-timeout-ms 100 OLDER WORKLOAD --measure failover",
-      "--rate 10000 --runs 1 --warm-up 20 --repeat 20",
-      "--rate 10000 --runs 1 --warm-up 6 --repeat 3 --set hotpair.warm.up=failover",
+      "--rate 10000 --runs 2 --warm-up 20 --repeat 10",
+      "--rate 10000 --runs 2 --warm-up 6 --repeat 3 --set hotpair.warm.up=failover",
       "--rate 500 --runs 1 --warm-up 0 --repeat 1"),
   STOPPED(
       "bench compare --peer aeron-cluster --peer-timeout-ms 100 WORKLOAD --measure failover --blow stop",
-      "--rate 10000 --runs 1 --warm-up 20 --repeat 20",
-      "--rate 10000 --runs 1 --warm-up 3 --repeat 3 --set hotpair.warm.up=failover",
+      "--rate 10000 --runs 2 --warm-up 20 --repeat 10",
+      "--rate 10000 --runs 2 --warm-up 3 --repeat 3 --set hotpair.warm.up=failover",
       "--rate 500 --runs 1 --warm-up 0 --repeat 1"),
   FAULTS(
       "matrix",
       "--runs 10",
       "--runs 1 --chain --fault-for 2000",
       "--runs 1 --chain --fault-for 200 --cells stop:watchdog,cut:watchdog/");
-
-  /** Aeron Cluster's best setup differs between machines and measures, so three run in turn. */
-  private static final List<String> PEERS =
-      List.of("--peer", "aeron-cluster", "--peer-also", "yield/invoker/spread,sleep/shared/spread");
 
   private final String command;
   private final String full;
@@ -97,12 +98,22 @@ public enum Section {
     for (String word : (command + " " + size(profile)).split(" ", -1)) {
       switch (word) {
         case "WORKLOAD" -> arguments.addAll(inputs.workloadOptions());
-        case "PEERS" -> arguments.addAll(PEERS);
+        case "PEERS" -> arguments.addAll(peers(profile));
+        case "ORDERS" -> arguments.addAll(inputs.ordersOptions());
         case "OLDER" -> arguments.addAll(inputs.olderBuildOptions());
         default -> arguments.add(word);
       }
     }
     return arguments;
+  }
+
+  /**
+   * Aeron Cluster's best setup differs between machines and measures, so several run in turn. Each
+   * setup lengthens every slice, so only the full profile has the one that is rarely the best.
+   */
+  private static List<String> peers(Profile profile) {
+    String sleeping = profile == Profile.FULL ? ",sleep/shared/spread" : "";
+    return List.of("--peer", "aeron-cluster", "--peer-also", "yield/invoker/spread" + sleeping);
   }
 
   private String size(Profile profile) {

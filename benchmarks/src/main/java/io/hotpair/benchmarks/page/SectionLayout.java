@@ -4,6 +4,10 @@ import java.util.List;
 
 /** The heading, the description of the method and the table rows of a section. */
 record SectionLayout(String title, String method, List<Row> rows) {
+  static final Row PATH_OVER_IPC =
+      Row.micros("One order over IPC, µs", "path ns").at("one order over IPC");
+  static final Row PATH_OVER_UDP =
+      Row.micros("One order over UDP, µs", "path ns").at("one order over UDP");
   static final Row P50 = Row.of("Latency p50, µs", "p50 µs");
   static final Row P99 = Row.of("Latency p99, µs", "p99 µs");
   static final Row HIGHEST_RATE =
@@ -35,6 +39,7 @@ record SectionLayout(String title, String method, List<Row> rows) {
 
   static SectionLayout of(Section section) {
     return switch (section) {
+      case METER -> meter();
       case HEADLINE -> headline();
       case THROUGHPUT -> throughput();
       case SATURATION -> saturation();
@@ -49,6 +54,23 @@ record SectionLayout(String title, String method, List<Row> rows) {
       case STOPPED -> stopped();
       case FAULTS -> faults();
     };
+  }
+
+  private static SectionLayout meter() {
+    String udp = PATH_OVER_UDP.label();
+    return new SectionLayout(
+        "The software's own latency",
+        """
+        One thread drives a client, a subscriber and both nodes, with Aeron and the journals. No thread waits for a core or a network, so the
+        time from an order's offer to its answer is what the software itself costs. The values are means of one-second slices.
+        """,
+        List.of(
+            PATH_OVER_IPC,
+            PATH_OVER_UDP,
+            Row.count("System calls on that path", "system calls").at(udp),
+            Row.count("Clock reads on that path", "clock reads").at(udp),
+            Row.micros("Primary's time per order in batches, µs", "primary ns").at("batches"),
+            Row.micros("Standby's time per order in batches, µs", "standby ns").at("batches")));
   }
 
   private static SectionLayout headline() {
@@ -136,7 +158,7 @@ record SectionLayout(String title, String method, List<Row> rows) {
         """
         The benchmark searches for the highest rate of the headline workload at which the system keeps up, and at which p99 latency
         stays below 20 ms for the client and the subscriber. The result is within `--precision` percent of the limit.
-        On shared cores, Aeron Cluster's p99 can be near that bound at any rate, so prefer the saturated rate.
+        Aeron Cluster is left out, because on shared cores its p99 can be near that bound at any rate.
         """,
         List.of(
             HIGHEST_RATE,

@@ -1,6 +1,7 @@
 package io.hotpair.benchmarks.page;
 
 import io.hotpair.benchmarks.result.BenchResult;
+import io.hotpair.benchmarks.result.Ratio;
 import io.hotpair.benchmarks.result.Spread;
 import io.hotpair.benchmarks.result.Table;
 import java.math.BigDecimal;
@@ -20,8 +21,9 @@ final class Tables {
   static final String PEER = "aeron-cluster";
   static final String OLDER = "hotpair other build";
 
+  private static final String OLDER_IN_METER = "other build";
   private static final Map<String, String> TITLES =
-      Map.of(HOTPAIR, "Hotpair", OLDER, "Older build");
+      Map.of(HOTPAIR, "Hotpair", OLDER, "Older build", OLDER_IN_METER, "Older build");
 
   private Tables() {}
 
@@ -42,37 +44,42 @@ final class Tables {
   }
 
   /**
-   * Returns a column for each system, and the ratios of Hotpair to the other systems and to the
-   * peer's best setup.
+   * Returns a column for each system, and the ratios of Hotpair to an older build and to the peer's
+   * best setup.
    */
   static String bySystem(BenchResult result, List<Row> rows) {
     List<String> systems = List.copyOf(result.settings().keySet());
     List<String> heads = new ArrayList<>(List.of("Measurement"));
     systems.forEach(system -> heads.add(titleOf(system)));
     Table table = new Table(heads.toArray(String[]::new));
+    String best = systems.stream().anyMatch(Tables::isFurtherSetup) ? "best " : "";
     for (Row row : rows) {
       List<String> key = List.of(row.title());
-      Optional<Spread> own = row.in(result, HOTPAIR);
       for (String system : systems) {
         Optional<Spread> spread = row.in(result, system);
         spread.ifPresent(it -> table.put(key, titleOf(system), cell(it)));
-        if (!system.equals(HOTPAIR) && !isFurtherSetup(system)) {
-          ratio(row, own, spread)
+        if (!system.startsWith(PEER)) {
+          spread
+              .flatMap(it -> ratio(result, row, it))
               .ifPresent(it -> table.put(key, "Hotpair / " + titleOf(system), it));
         }
       }
-      if (systems.stream().anyMatch(Tables::isFurtherSetup)) {
-        ratio(row, own, row.ofBestPeer(result))
-            .ifPresent(it -> table.put(key, "Hotpair / best Aeron Cluster", it));
-      }
+      row.ofBestPeer(result)
+          .flatMap(it -> ratio(result, row, it))
+          .ifPresent(it -> table.put(key, "Hotpair / " + best + "Aeron Cluster", it));
     }
     return table.toString();
   }
 
-  private static Optional<String> ratio(Row row, Optional<Spread> own, Optional<Spread> other) {
-    return row.hasRatio() && own.isPresent() && other.isPresent() && other.get().median() > 0
-        ? Optional.of(Table.number(own.get().median() / other.get().median()))
-        : Optional.empty();
+  /** Compares Hotpair with another system, if there are enough pairs to rule out chance. */
+  private static Optional<String> ratio(BenchResult result, Row row, Spread other) {
+    return result.ratios().stream()
+        .filter(it -> row.hasRatio() && it.system().equals(HOTPAIR))
+        .filter(it -> it.other().equals(other.system()) && it.label().equals(other.label()))
+        .filter(it -> it.figure().equals(other.figure()))
+        .filter(Ratio::hasEnoughPairs)
+        .findFirst()
+        .map(it -> it.pairsAgree() ? Table.number(it.pairRatio()) : "no difference");
   }
 
   /** Returns a column of Hotpair's results for each label, with the given heading. */

@@ -31,18 +31,53 @@ class ResultsPageTest {
       "a\n" + ReadmeResults.BEGIN + "x\n" + ReadmeResults.END + "z";
 
   @Test
-  void shouldNameTheOriginAndShowMediansRangesAndRatios() {
+  void shouldNameTheOriginAndShowNoRatioOfAFewRuns() {
     String page = page(Map.of(Section.HEADLINE, headline("")));
     assertContains(page, "**Commit:** abc123");
     assertContains(page, "**Machine:** Z80, 2 cores");
     assertContains(page, "**JDK:** 17 Acme");
-    assertContains(
-        page, "| Aeron Cluster, sleep/shared/any | Older build | Hotpair / Aeron Cluster |");
-    assertContains(page, "| Hotpair / Older build | Hotpair / best Aeron Cluster |");
-    assertContains(
-        page, "| Latency p50, µs | 110 (100 to 120) | 440 | 333 | 220 | 0.250 | 0.500 | 0.330 |");
+    assertContains(page, "| Aeron Cluster | Aeron Cluster, sleep/shared/any | Older build |\n");
+    assertContains(page, "| Latency p50, µs | 110 (100 to 120) | 440 | 333 | 220 |\n");
     assertContains(page, "The orders are generated");
     assertContains(page, "## Bursts\n\nThis section has not been measured.");
+  }
+
+  @Test
+  void shouldShowARatioOnlyIfThePairsAgree() {
+    List<RunResult> runs = new ArrayList<>();
+    for (int pair = 1; pair <= 6; pair++) {
+      runs.add(run(Tables.HOTPAIR, pair, 100));
+      runs.add(run(PEER, pair, 500));
+      runs.add(run(OTHER_SETUP, pair, 400));
+      runs.add(run(Tables.OLDER, pair, pair == 1 ? 90 : 200));
+    }
+    String page = page(Map.of(Section.HEADLINE, headline("", runs)));
+    assertContains(page, "| Hotpair / Older build | Hotpair / best Aeron Cluster |");
+    assertContains(page, "| 100 | 500 | 400 | 200 (90 to 200) | no difference | 0.250 |");
+  }
+
+  @Test
+  void shouldCompareSystemsOnlyInSeveralRuns() {
+    Inputs inputs = new Inputs(Optional.empty(), Optional.empty());
+    for (Section section : Section.values()) {
+      for (Profile profile : List.of(Profile.SHORT, Profile.FULL)) {
+        String command = String.join(" ", section.arguments(profile, inputs));
+        boolean isComparison = command.matches("bench (compare|meter|setups|traders|burst) .*");
+        assertFalse(isComparison && command.contains("--runs 1 "), command);
+      }
+    }
+  }
+
+  @Test
+  void shouldPublishTheSoftwaresOwnLatencyInMicroseconds() {
+    List<RunResult> runs =
+        List.of(slice("one order over IPC", 12_000), slice("one order over UDP", 45_000));
+    BenchResult bench = BenchResult.of("", null, Map.of(Tables.HOTPAIR, Map.of()), runs);
+    Map<Section, SectionResult> results =
+        Map.of(Section.METER, new SectionResult(ORIGIN, "", Profile.SHORT, "", "", bench, null));
+    assertContains(
+        page(results), "| One order over IPC, µs | 12 |\n| One order over UDP, µs | 45 |");
+    assertContains(ReadmeResults.update(README, results), "45 µs over UDP, and 12 µs over IPC.");
   }
 
   @Test
@@ -105,17 +140,21 @@ class ResultsPageTest {
   }
 
   private static SectionResult headline(String failure) {
-    Map<String, Map<String, String>> systems = new LinkedHashMap<>();
-    List.of(Tables.HOTPAIR, PEER, OTHER_SETUP, Tables.OLDER)
-        .forEach(it -> systems.put(it, Map.of()));
-    List<RunResult> runs =
+    return headline(
+        failure,
         List.of(
             run(Tables.HOTPAIR, 1, 100),
             run(Tables.HOTPAIR, 2, 120),
             run(Tables.HOTPAIR, 3, 110),
             run(PEER, 1, 440),
             run(OTHER_SETUP, 1, 333),
-            run(Tables.OLDER, 1, 220));
+            run(Tables.OLDER, 1, 220)));
+  }
+
+  private static SectionResult headline(String failure, List<RunResult> runs) {
+    Map<String, Map<String, String>> systems = new LinkedHashMap<>();
+    List.of(Tables.HOTPAIR, PEER, OTHER_SETUP, Tables.OLDER)
+        .forEach(it -> systems.put(it, Map.of()));
     String command = "./hotpair bench compare --rate 10000";
     BenchResult bench = BenchResult.of(command, null, systems, runs);
     return new SectionResult(ORIGIN, "2026-01-02", Profile.SHORT, command, failure, bench, null);
@@ -124,6 +163,10 @@ class ResultsPageTest {
   private static RunResult run(String system, int number, double p50) {
     List<double[]> curve = List.of(new double[] {90, 100}, new double[] {99, 1_000});
     return new RunResult(system, "10,000/s", number, Map.of("p50 µs", p50), curve, List.of());
+  }
+
+  private static RunResult slice(String load, double pathNs) {
+    return new RunResult(Tables.HOTPAIR, load, 1, Map.of("path ns", pathNs), List.of(), List.of());
   }
 
   private static String page(Map<Section, SectionResult> results) {
