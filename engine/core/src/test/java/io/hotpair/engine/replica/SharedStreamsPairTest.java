@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntSupplier;
@@ -221,11 +222,18 @@ class SharedStreamsPairTest {
     Set<Path> sent = streamsOf(standby, "publications");
     Set<Path> received = streamsOf(standby, "images");
 
-    List<Trader> traders = Stream.generate(() -> new Trader(null)).limit(100).toList();
-    traders.forEach(trader -> polled.add(subscribe(output -> outputs[0]++)::poll));
+    // The driver must be polled throughout. After half a second, the nodes would drop its stream.
+    List<Trader> traders = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      traders.add(new Trader(null));
+      polled.add(subscribe(output -> outputs[0]++)::poll);
+      driver.poll();
+    }
     traders.forEach(trader -> trader.offer(8, 8));
     await("all have all outputs", () -> outputs[0] == 101 * 101);
-    pair.stop(pair.primary());
+    CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> pair.stop(1 - standby));
+    await("the primary has stopped", stop::isDone);
+    stop.join();
     traders.forEach(trader -> trader.offer(8, 8));
     await("all are answered", () -> traders.stream().allMatch(trader -> trader.answers == 2));
     await("all have the later outputs", () -> outputs[0] == 101 * 201);
