@@ -3,6 +3,7 @@
 Files and commands come only from the pages. Hotpair must be installed, which is step 1.
 """
 
+import os
 import re
 import subprocess
 import sys
@@ -11,7 +12,7 @@ from contextlib import ExitStack
 from pathlib import Path
 
 DOCS = Path(__file__).resolve().parent.parent / "docs"
-LISTING = re.compile(r"`([\w/]+\.(?:java|xml))`:\n\n```\w+\n(.*?)```", re.DOTALL)
+LISTING = re.compile(r"`(pom\.xml|src/[\w/.-]+)`:\n\n```\w+\n(.*?)```", re.DOTALL)
 TIMEOUT_S = 120
 
 
@@ -77,8 +78,13 @@ def main() -> None:
     run(options)
     fail_over(*cluster)
     follow("traders.md")
-    run(follow("test-your-engine.md")[0])
+    test, compile_, check, *_others = follow("test-your-engine.md")
+    run(test)
     run("grep 'Tests run: 1, Failures: 0, Errors: 0, Skipped: 0' target/surefire-reports/*.txt")
+    run(compile_)
+    os.environ["HOTPAIR"] = str(DOCS.parent)
+    run(f"set -o pipefail; {check} 2>&1 | tee check.log")
+    run("grep -q 'no differences found' check.log && ! grep WARNING check.log")
 
 
 if __name__ == "__main__":

@@ -20,6 +20,7 @@ final class SmallerCommands {
           "\\./hotpair (journal|journal diff|node)", // only mentioned in prose
           "(git|mvn|export) .*", // the build that this test is part of, and docs/tally/run
           "\\.ci/.*", // runs this test
+          "\"\\$HOTPAIR/hotpair\" .*", // .ci/tutorial.py
           "(java|keytool) .*", // docs/tally/run, FixGatewayIT, FixAccessIT
           "(tar|ln|useradd|install|cp|systemctl daemon-reload).*", // need root; ArchiveIT
           "\\./hotpair cache", // needs the real script: ArchiveIT
