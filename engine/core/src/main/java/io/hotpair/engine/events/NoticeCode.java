@@ -271,7 +271,7 @@ public enum NoticeCode {
       "Long-lived objects fill more than 85 % of the heap. Some of them may be garbage.",
       "A full garbage collection is near, and can cause a failover. If it frees too little, the"
           + " node stops. The other node has the same state, so it may stop too.",
-      "Raise `-Xmx` to at least 4 times the size of the state, and restart one node at a time."
+      "Raise `-Xmx` to at least 4 times the size of the state, plus the heap in use at launch. Restart one node at a time."
           + " If the state should not grow, look for a leak in the service. If the notice keeps"
           + " clearing and returning, the service's garbage outlives the young generation: raise"
           + " `-Xmn`, or select a concurrent collector."),
@@ -315,7 +315,7 @@ public enum NoticeCode {
           + " If the service does not restore a snapshot that it has just written, the node does"
           + " not retry, and `hotpair status --check` fails.",
       "Fix the cause that the notice names, then run `hotpair snapshot` on this host."
-          + " The heap (`-Xmx`) needs at least 4 times the size of the state. The disk needs room"
+          + " The heap (`-Xmx`) needs at least 4 times the size of the state, plus the heap in use at launch. The disk needs room"
           + " for one snapshot more than `hotpair.snapshot.keep`, plus 320 MiB. If snapshots do"
           + " not restore the state, fix `writeSnapshot` and `readSnapshot`, and restart one node"
           + " at a time with the fixed build. Each node replays the journal that it has kept, and"
@@ -323,7 +323,7 @@ public enum NoticeCode {
   SNAPSHOT_UNPROVEN(
       "The node lacks the memory to prove that the service restores its snapshots. Either the restore ran out of memory, or a third instance would not fit and the service does not free the second one.",
       "The node takes snapshots and prunes its journal. If the snapshots are faulty, it cannot start again.",
-      "Override `onInstanceDiscarded`, and release in it any gauge, listener or thread that refers to the instance's state. The method may be empty. Or give the JVM 4 times the size of the state. Then restart one node at a time."),
+      "Override `onInstanceDiscarded`, and release in it any gauge, listener or thread that refers to the instance's state. The method may be empty. Or give the JVM 4 times the size of the state, plus the heap in use at launch. Then restart one node at a time."),
   SNAPSHOT_UNUSABLE(
       "A snapshot file is corrupt, or does not match the journal.",
       "The node uses an older snapshot or replays the journal, so it starts more slowly.",

@@ -10,7 +10,8 @@ import java.lang.ref.SoftReference;
  *
  * <p>The rule is that an instance is created only if it fits beside the instances that may still be
  * in memory. A snapshot needs room for two ({@link #requireRoom}), and a proof for three ({@link
- * #hasRoomForThird}). An operator meets both with four times the size of the state.
+ * #hasRoomForThird}). An operator meets both with four times the size of the state, plus the heap
+ * in use at launch.
  *
  * <p>Only a full garbage collection could measure the state, so its size is an estimate. In case
  * that is too low, the guard keeps a softly referenced reserve when the heap is tight. The JVM
@@ -151,6 +152,6 @@ public final class HeapGuard {
             + finding
             + " in the heap of "
             + (heap.maxBytes() >> 20)
-            + " MiB; set -Xmx to at least 4 times the size of the state");
+            + " MiB; set -Xmx to at least 4 times the size of the state, plus the heap in use at launch");
   }
 }

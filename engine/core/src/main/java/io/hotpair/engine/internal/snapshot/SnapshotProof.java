@@ -22,8 +22,9 @@ import org.agrona.concurrent.NanoClock;
  *            '-----------'------> WAIVED
  * </pre>
  *
- * <p>An interrupted proof returns to DUE, and so does any state under a new service version. A
- * mismatch that shows after the proof also leads to FAILED.
+ * <p>An idle cluster goes from DUE straight to TESTING or WAIVED. An interrupted proof returns to
+ * DUE, and so does any state under a new service version. A mismatch that shows after the proof
+ * also leads to FAILED.
  *
  * <p>{@link SnapshotManager} schedules the work and {@link Snapshotter} does it. Both report to
  * this class, where only {@link #transition} changes the state. Not thread-safe.

@@ -33,7 +33,7 @@ public final class RulesCommand extends Subcommand {
 
   @Parameters(
       paramLabel = "RULES",
-      description = "The new rules version, as in the notice, such as 6.2.")
+      description = "The new rules version, as in the notice, such as 9.2.")
   private String rules;
 
   @Option(
@@ -55,7 +55,7 @@ public final class RulesCommand extends Subcommand {
   public Integer call() {
     Matcher versions = VERSIONS.matcher(rules);
     if (!versions.matches()) {
-      throw new CommandException("'" + rules + "' is not a rules version such as 6.2");
+      throw new CommandException("'" + rules + "' is not a rules version such as 9.2");
     }
     RuleVersions next =
         new RuleVersions(Integer.parseInt(versions.group(1)), Integer.parseInt(versions.group(2)));
