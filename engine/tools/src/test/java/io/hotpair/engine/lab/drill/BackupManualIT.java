@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupManualIT {
   private static final Path PAGE = TestFiles.HOME.resolve("docs/backup.md");
   private static final Pattern STEP = Pattern.compile("(?m)^ {3}((?:hotpair|rsync) .*)$");
+  private static final String NODE = "/etc/hotpair/node.properties";
   private static final Pattern RESTORE_ID = Pattern.compile("restore id: (\\S+)");
 
   @TempDir private Path directory;
@@ -86,7 +87,7 @@ class BackupManualIT {
         () -> LastBackup.read(node).orElseThrow().sequence() >= applied,
         following::requireAlive);
     CommandRun second =
-        CommandRun.of(words("backup --config node-a.properties --to /backup/exchange-1"));
+        CommandRun.of(words("backup --config " + NODE + " --to /backup/exchange-1"));
     assertTrue(second.err().contains("Another backup is writing"), second.err());
     following.kill();
     following.awaitEnd(Long.MAX_VALUE);
@@ -106,7 +107,7 @@ class BackupManualIT {
   private void killWhileWriting() throws Exception {
     load();
     ChildProcess slow =
-        launch(words("backup --config node-a.properties --to /backup/exchange-1 --rate 0.001"));
+        launch(words("backup --config " + NODE + " --to /backup/exchange-1 --rate 0.001"));
     Path draft = directory.resolve("backup/exchange-1/journal/.draft");
     pair.await("the backup is writing", () -> Files.exists(draft), slow::requireAlive);
     slow.kill();
@@ -123,11 +124,12 @@ class BackupManualIT {
     String report = step("restore");
     assertTrue(report.contains("LEFT OUT: ") && report.contains("(sequences 1001 to "), report);
     restoreId = RESTORE_ID.matcher(report).results().findFirst().orElseThrow().group(1);
-    step("node-b");
+    run(onSecondNode(next("--restore-id")));
     step("--watchdog");
-    for (String command : List.of("watchdog", "node", "node")) {
-      launch(next(command));
-    }
+    launch(next("watchdog"));
+    String[] node = next("hotpair node");
+    launch(node);
+    launch(onSecondNode(node));
     awaitRedundancy();
     String first = snapshot.getFileName().toString().replaceAll("s(\\d+)-.*", "$1");
     assertContains(step("restored"), "restorable sequences: " + first + " to ");
@@ -209,14 +211,20 @@ class BackupManualIT {
     return words(step.replaceFirst("^hotpair ", ""));
   }
 
+  /** Each node's host has its own settings under the same path. */
+  private String[] onSecondNode(String[] arguments) {
+    return Stream.of(arguments)
+        .map(word -> word.equals(config("node-0")) ? config("node-1") : word)
+        .toArray(String[]::new);
+  }
+
   private String[] words(String command) {
     return Stream.of(command.split(" "))
         .map(
             word ->
                 switch (word) {
-                  case "node-a.properties" -> config("node-0");
-                  case "node-b.properties" -> config("node-1");
-                  case "watchdog.properties" -> config("watchdog");
+                  case NODE -> config("node-0");
+                  case "/etc/hotpair/watchdog.properties" -> config("watchdog");
                   case "RESTORE_ID" -> restoreId;
                   default -> word.replaceFirst("/(backup|vault)/", directory + "/$1/");
                 })
