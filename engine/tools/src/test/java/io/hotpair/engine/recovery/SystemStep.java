@@ -11,7 +11,10 @@ sealed interface SystemStep {
   enum Scope {
     SOURCE,
     TARGET,
-    /** The target is down, so it applies none of the outputs that the step publishes. */
+    /**
+     * The target is down, so it applies none of the outputs that the step publishes, and the link
+     * must not stop.
+     */
     SOURCE_ALONE,
     /** The source deletes the outputs whose operations the target is about to lose. */
     TARGET_LATE;
@@ -50,7 +53,15 @@ sealed interface SystemStep {
 
   /** A step that needs both clusters. */
   enum OfLink implements SystemStep {
+    /**
+     * The target's service throws on a link's operation. The operator skips it, and installs a
+     * fixed build.
+     */
     SKIP,
+    /**
+     * While the target is down, the source exceeds its output log's limit and fails over. The
+     * target must still get every output.
+     */
     BACKLOG;
 
     @Override

@@ -16,7 +16,10 @@ record Variant(Step step, List<Enum<?>> options) {
     PRUNED,
     /** Also the old outputs, because the output log exceeds its size limit. */
     FULL,
-    /** Also all outputs, because nothing is published for longer than the age limit. */
+    /**
+     * Also all outputs, because nothing is published for longer than the age limit, and until the
+     * join is complete.
+     */
     QUIET
   }
 
@@ -46,7 +49,7 @@ record Variant(Step step, List<Enum<?>> options) {
     KILL_AND_PROMOTE
   }
 
-  /** The log that needs a repair. */
+  /** The log in which one bit is flipped, in a record that the next start reads. */
   enum Damage {
     JOURNAL,
     OUTPUTS
@@ -54,6 +57,7 @@ record Variant(Step step, List<Enum<?>> options) {
 
   /** Whether the other node serves when the damaged node starts. */
   enum Start {
+    /** Both nodes stop, and the last primary is the damaged node. */
     COLD
   }
 
