@@ -57,6 +57,16 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- A resource is copied only if it has changed. Unpacking among the classes would rebuild the jar every time. -->
+      <resource>
+        <directory>${project.build.directory}/echarts</directory>
+        <targetPath>META-INF/echarts</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -70,7 +80,7 @@
               <goal>unpack</goal>
             </goals>
             <configuration>
-              <outputDirectory>${project.build.outputDirectory}/META-INF/echarts</outputDirectory>
+              <outputDirectory>${project.build.directory}/echarts</outputDirectory>
               <overWriteReleases>true</overWriteReleases>
               <artifactItems>
                 <artifactItem>
