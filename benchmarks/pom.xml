@@ -222,7 +222,8 @@
         </plugins>
       </build>
     </profile>
-    <!-- The jar with the test fixtures exists only if tests are built. -->
+    <!-- The jars with the test fixtures exist only if tests are built. Their dependencies are excluded,
+         because they would change the order of bom.json, and with it the archive. -->
     <profile>
       <id>fixtures</id>
       <activation>
@@ -237,6 +238,12 @@
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
         </dependency>
         <dependency>
           <groupId>io.hotpair</groupId>
@@ -244,6 +251,12 @@
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
         </dependency>
       </dependencies>
     </profile>
