@@ -8,6 +8,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -101,7 +103,8 @@ public final class EventLog implements AutoCloseable {
    * @param name the name of the event.
    * @param keyValues alternating keys and values. Numbers, booleans, null, {@link Iterable}s and
    *     {@link java.util.Map}s become the matching JSON types. Any other object is written as a
-   *     string. The values are formatted later, so do not modify them after this call.
+   *     string. The values are formatted later, so do not modify them after this call. If a key is
+   *     repeated, or is one that every event has, the line has only its last value.
    * @throws IllegalArgumentException if the last key has no value.
    */
   public void event(String name, Object... keyValues) {
@@ -178,16 +181,22 @@ public final class EventLog implements AutoCloseable {
   }
 
   private void append(Event event) {
-    text.append("{\"atNs\":").append(event.atNs()).append(",\"time\":\"").append(event.time());
-    text.append("\",\"source\":");
-    JsonText.appendString(text, source);
-    text.append(",\"event\":");
-    JsonText.appendString(text, event.name());
+    // A map writes each key once. An event's own value replaces that of a common key.
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("atNs", event.atNs());
+    fields.put("time", event.time());
+    fields.put("source", source);
+    fields.put("event", event.name());
     for (int i = 0; i < event.keyValues().length; i += 2) {
-      text.append(',');
-      JsonText.appendString(text, String.valueOf(event.keyValues()[i]));
+      fields.put(String.valueOf(event.keyValues()[i]), event.keyValues()[i + 1]);
+    }
+    char separator = '{';
+    for (Map.Entry<String, Object> field : fields.entrySet()) {
+      text.append(separator);
+      JsonText.appendString(text, field.getKey());
       text.append(':');
-      appendValue(event.keyValues()[i + 1]);
+      appendValue(field.getValue());
+      separator = ',';
     }
     text.append("}\n");
   }
