@@ -28,6 +28,7 @@ public final class NodeMonitor {
    */
   private static final long SILENT_NS = 1_000_000_000;
 
+  private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
   private static final long JOIN_SAMPLE_NS = 1_000_000_000;
 
   private final Node node;
@@ -41,6 +42,8 @@ public final class NodeMonitor {
   private final RoleNotices notices;
   private final JoinNotices joinNotices;
   private long nextJoinSampleNs = System.nanoTime();
+  private long lastDutyNs = System.nanoTime();
+  private long resumedNs = lastDutyNs;
 
   public NodeMonitor(
       ReplicaPlan plan,
@@ -86,7 +89,11 @@ public final class NodeMonitor {
         protocol.committed(),
         node.applied(),
         protocol.watchdogSilentNs(nowNs));
-    if (!registration.isRefused()) { // a refused node has already reported the reason
+    // Others only seem silent during this node's own pause, which has a notice of its own.
+    resumedNs = nowNs - lastDutyNs >= PAUSE_NS ? nowNs : resumedNs;
+    lastDutyNs = nowNs;
+    if (!registration.isRefused()
+        && nowNs - resumedNs >= PAUSE_NS) { // a refused node has already reported the reason
       notices.update(
           protocol.role(),
           protocol.watchdogSilentNs(nowNs),

@@ -29,6 +29,7 @@ public final class ClockNotices {
 
   private long nextNs;
   private boolean isReported;
+  private boolean wasPaused;
 
   public ClockNotices(Notices notices, HostClocks clocks, Topology topology) {
     this.notices = notices;
@@ -36,7 +37,7 @@ public final class ClockNotices {
     this.topology = topology;
     IntStream nodeIds = topology.nodeIds().stream().mapToInt(id -> id);
     ids = IntStream.concat(nodeIds, IntStream.of(Topology.WATCHDOG_ID)).toArray();
-    nextNs = System.nanoTime();
+    nextNs = System.nanoTime() + INTERVAL_NS;
   }
 
   /** Checks the clocks, at most once a second. */
@@ -44,13 +45,19 @@ public final class ClockNotices {
     if (nowNs - nextNs < 0) {
       return;
     }
+    // A report that has waited through a pause of this process makes its sender's clock look slow.
+    boolean isPaused = nowNs - nextNs >= INTERVAL_NS;
+    long heard = clocks.takeHeard();
+    long trusted = isPaused || wasPaused ? 0 : heard;
+    wasPaused = isPaused;
     nextNs = nowNs + INTERVAL_NS;
     boolean isAnyOff = false;
     for (int id : ids) {
       long aheadNs = clocks.isKnown(id) ? clocks.aheadNs(id) : 0;
       if (Math.abs(aheadNs) <= HostClocks.AGREEING_NS) {
         reportedNs[id] = 0;
-      } else if (Math.abs(aheadNs - reportedNs[id]) > HostClocks.AGREEING_NS) {
+      } else if ((trusted & (1L << id)) != 0
+          && Math.abs(aheadNs - reportedNs[id]) > HostClocks.AGREEING_NS) {
         reportedNs[id] = aheadNs;
       }
       isAnyOff |= reportedNs[id] != 0;

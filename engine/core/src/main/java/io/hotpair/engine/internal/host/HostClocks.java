@@ -45,6 +45,10 @@ public final class HostClocks implements EpochNanoClock {
   private final long[] offsetsNs = new long[Topology.WATCHDOG_ID + 1];
   private final ClockOffsets measured = new ClockOffsets();
   private long refreshedAtNs;
+
+  /** One bit for each host that has reported since {@link #takeHeard}. */
+  private long heard;
+
   private volatile long offsetNs;
 
   /**
@@ -105,6 +109,7 @@ public final class HostClocks implements EpochNanoClock {
     long heardNs = hostTimeNs - nanoClock.nanoTime();
     boolean isNews = !isKnown(id) || Math.abs(heardNs - offsetsNs[id]) > AGREEING_NS;
     offsetsNs[id] = heardNs;
+    heard |= 1L << id;
     if (isNews) {
       // Correct the time before a record gets a timestamp that this report shows to be wrong.
       refresh();
@@ -170,6 +175,13 @@ public final class HostClocks implements EpochNanoClock {
       count += offset >= fromNs && offset <= toNs ? 1 : 0;
     }
     return count;
+  }
+
+  /** Returns one bit for this host, and for each that has reported since the last call. */
+  long takeHeard() {
+    long ids = heard | (1L << ownId);
+    heard = 0;
+    return ids;
   }
 
   /** Returns whether the host has ever reported its time. */

@@ -347,7 +347,7 @@ final class LoggedEvents implements WatchdogEvents {
         NoticeCode.NODES_UNREACHABLE,
         SILENCE,
         "The watchdog receives no heartbeat from any node, so there is no"
-            + " failover. Start the nodes, or check the network between this host and theirs.",
+            + " failover. Start the nodes. If they are running, look on their hosts for NODE_STALLED or HEAP_LOW, and then check the network between this host and theirs.",
         Notices.SETTLING_NS);
   }
 

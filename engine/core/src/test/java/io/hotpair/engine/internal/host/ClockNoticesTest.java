@@ -54,6 +54,19 @@ final class ClockNoticesTest {
   }
 
   @Test
+  void shouldNotBlameAClockForReportsThatHaveWaitedThroughAPause() {
+    clocks.onHeard(Topology.WATCHDOG_ID, hostNs);
+    nowNs += TimeUnit.SECONDS.toNanos(20);
+    for (int checks = 0; checks < 2; checks++) {
+      clocks.onHeard(1, hostNs - TimeUnit.SECONDS.toNanos(19));
+      assertEquals(List.of(), told());
+    }
+    assertEquals(List.of(), told(), "the other node is paused too");
+    clocks.onHeard(1, hostNs - TimeUnit.SECONDS.toNanos(19));
+    assertEquals(1, told().size());
+  }
+
+  @Test
   void shouldBlameNeitherHostWhenTwoClocksDiffer() {
     clocks.onHeard(Topology.WATCHDOG_ID, hostNs + 3 * HOUR_NS);
     assertEquals(
