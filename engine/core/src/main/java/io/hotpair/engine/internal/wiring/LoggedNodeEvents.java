@@ -68,8 +68,12 @@ public final class LoggedNodeEvents implements NodeEvents {
   public void onQueryFailed(Throwable error) {
     // A service throws this type to signal that it does not support a query.
     if (!(error instanceof UnsupportedOperationException)) {
-      new IsolatedFaults(log)
-          .onCallbackFailed("onQuery", "The query was refused, and the node keeps serving.", error);
+      String impact = "The query was refused, and the node keeps serving.";
+      if (error instanceof OutOfMemoryError) {
+        impact +=
+            " Garbage collection may have paused the node until now, which others report as a lost connection. Bound the memory that a query takes.";
+      }
+      new IsolatedFaults(log).onCallbackFailed("onQuery", impact, error);
     }
   }
 
@@ -225,7 +229,7 @@ public final class LoggedNodeEvents implements NodeEvents {
 
   @Override
   public void onLinkStopped(String source, String reason) {
-    // Every event has the key "source" already. The second one stays for its existing readers.
+    // Readers rely on "source" naming the link here, and not the process.
     log.event("linkStopped", "link", source, "source", source, "reason", reason);
     log.notices()
         .raise(

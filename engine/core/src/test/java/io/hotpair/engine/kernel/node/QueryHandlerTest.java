@@ -1,12 +1,16 @@
 package io.hotpair.engine.kernel.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.state.NameRequest;
+import io.hotpair.engine.service.Operation;
 import io.hotpair.journal.sbe.NameAction;
+import io.hotpair.testing.NoSnapshots;
 import java.nio.file.Path;
 import java.util.List;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +45,36 @@ class QueryHandlerTest {
       assertEquals(
           List.of("QUERY_ANSWERED 5.1"),
           primary.sent.stream().filter(each -> each.startsWith("QUERY")).toList());
+    }
+  }
+
+  @Test
+  void shouldNotRunAFailedQueryAgainForARepeat() {
+    int[] runs = {0};
+    NoSnapshots service =
+        new NoSnapshots() {
+          @Override
+          public int onOperation(Operation operation, MutableDirectBuffer answer) {
+            return 0;
+          }
+
+          @Override
+          public int onQuery(
+              DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
+            if (++runs[0] != 2) {
+              throw new OutOfMemoryError();
+            }
+            return 0;
+          }
+        };
+    try (LonePrimary primary = new LonePrimary(directory, service)) {
+      primary.open(5);
+      for (long number : new long[] {1, 1, 2, 4, 3, 1, 3, 4, 300, 4}) {
+        ask(primary, number, 0);
+      }
+      assertEquals(5, runs[0]);
+      assertEquals(9, primary.sent.stream().filter(it -> it.startsWith("QUERY_REFUSED")).count());
+      assertTrue(primary.sent.contains("QUERY_ANSWERED 5.2"));
     }
   }
 

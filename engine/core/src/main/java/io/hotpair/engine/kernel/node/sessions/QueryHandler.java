@@ -32,6 +32,7 @@ public final class QueryHandler {
   private final ReplicatedState state;
   private final Clients clients;
   private final Consumer<Throwable> onServiceFailure;
+  private final FailedQueries failed;
   private final QueryDecoder query = new QueryDecoder();
 
   // A query has no replicated result, so a lack of memory only refuses it.
@@ -64,6 +65,7 @@ public final class QueryHandler {
     this.onServiceFailure = onServiceFailure;
     this.state = state;
     this.clients = clients;
+    failed = new FailedQueries(sessionId -> state.session(sessionId) != null);
   }
 
   /**
@@ -87,7 +89,10 @@ public final class QueryHandler {
       clients.onRejected(sender, request.clientSequence());
       return;
     }
-    String refusal = wanted == null ? null : whyNoPosition(wanted, sender);
+    String refusal = failed.reasonFor(request.sessionId(), request.clientSequence());
+    if (refusal == null && wanted != null) {
+      refusal = whyNoPosition(wanted, sender);
+    }
     if (refusal == null) {
       ask(request, wanted, applied);
     } else {
@@ -121,11 +126,11 @@ public final class QueryHandler {
       // A query changes nothing, so the state is intact even after an Error. The client would
       // repeat the query on the other node, so stopping here would stop both.
       onServiceFailure.accept(e);
-      refuse(request, applied, e.toString());
+      fail(request, applied, e.toString());
       return;
     }
     if (answerLength > maxLength) {
-      refuse(request, applied, "the answer has " + answerLength + " bytes, which is too long");
+      fail(request, applied, "the answer has " + answerLength + " bytes, which is too long");
     } else if (wanted == null) {
       send(Status.QUERY_ANSWERED, request, applied, answer.content(), answerLength);
     } else {
@@ -152,10 +157,15 @@ public final class QueryHandler {
     }
   }
 
-  private void refuse(Operation request, long applied, String reason) {
+  private void fail(Operation request, long applied, String reason) {
     // An exception's message may exceed the maximum message length.
     String start = reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH));
-    UnsafeBuffer text = new UnsafeBuffer(start.getBytes(StandardCharsets.UTF_8));
+    failed.add(request.sessionId(), request.clientSequence(), start);
+    refuse(request, applied, start);
+  }
+
+  private void refuse(Operation request, long applied, String reason) {
+    UnsafeBuffer text = new UnsafeBuffer(reason.getBytes(StandardCharsets.UTF_8));
     send(Status.QUERY_REFUSED, request, applied, text, text.capacity());
   }
 
