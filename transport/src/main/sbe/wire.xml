@@ -169,7 +169,7 @@
     <field name="skipCount" id="20" type="int32" sinceVersion="6" description="The number of rows in the primary's skip table. If negative, the following fields are unused."/>
     <field name="skipIndex" id="21" type="int32" sinceVersion="6" description="The request's skipIndex."/>
     <field name="skipEpoch" id="22" type="int64" sinceVersion="6" description="The epoch in that row, or 0 if there is no such row."/>
-    <field name="skipSequence" id="23" type="int64" sinceVersion="6" description="The sequence number in that row."/>
+    <field name="skipSequence" id="23" type="int64" sinceVersion="6" description="The sequence number in that row. From rules version 10, a negative value skips a later call of the record: bits 48 to 62 number the call, and bits 0 to 47 are the sequence number."/>
     <field name="applied" id="24" type="int64" sinceVersion="6" description="The last record that the primary has applied."/>
     <field name="baselineSequence" id="25" type="int64" sinceVersion="6" description="The record up to which skips may exist only in snapshots, or 0."/>
     <field name="baselineDigest" id="26" type="int64" sinceVersion="6" description="The digest after that record."/>

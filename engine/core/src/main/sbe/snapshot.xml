@@ -141,4 +141,8 @@
     <field name="isClosedByService" id="2" type="uint8"/>
     <data name="name" id="10" type="text" description="the name that the session has or had"/>
   </sbe:message>
+
+  <sbe:message name="SessionWindow" id="16" description="the window of the following sessions and names, until the next such frame; only under Hotpair's rules 10 or later">
+    <field name="window" id="1" type="int32"/>
+  </sbe:message>
 </sbe:messageSchema>

@@ -6,6 +6,7 @@ import io.hotpair.engine.service.CloseReason;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.engine.service.SkippedEvent;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import org.agrona.DirectBuffer;
@@ -131,6 +132,11 @@ final class StampingService implements ReplicatedService, StageObserver {
   @Override
   public void onSessionNamed(long sessionId, String name, long timestampNs) {
     service.onSessionNamed(sessionId, name, timestampNs);
+  }
+
+  @Override
+  public void onSkipped(SkippedEvent event) {
+    service.onSkipped(event);
   }
 
   @Override

@@ -42,9 +42,8 @@ public final class SkipFile {
     SkipTable skips =
         new SkipTable(
             text.lines()
-                .map(line -> line.split(" ", -1))
-                .filter(words -> words.length == 3)
-                .map(words -> new Skip(Long.parseLong(words[1]), Long.parseLong(words[2])))
+                .filter(line -> line.startsWith("skip "))
+                .map(line -> Skip.parse(line.split(" ", -1)))
                 .toList());
     if (!format(skips).equals(text)) {
       throw new IllegalArgumentException("wrong checksum");
@@ -54,9 +53,7 @@ public final class SkipFile {
 
   private static String format(SkipTable skips) {
     StringBuilder text = new StringBuilder();
-    for (Skip skip : skips.rows()) {
-      text.append("skip ").append(skip.epoch()).append(' ').append(skip.sequence()).append('\n');
-    }
+    skips.rows().forEach(skip -> text.append(skip.line()));
     byte[] body = text.toString().getBytes(StandardCharsets.ISO_8859_1);
     return text + BackupManifestCodec.trailer(body, body.length);
   }

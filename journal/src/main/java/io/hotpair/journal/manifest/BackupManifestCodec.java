@@ -42,7 +42,7 @@ public final class BackupManifestCodec {
     for (int i = 0; i < table.size(); i++) {
       line(text, "epoch", table.epochAt(i), table.firstSequenceAt(i));
     }
-    manifest.skips().rows().forEach(skip -> line(text, "skip", skip.epoch(), skip.sequence()));
+    manifest.skips().rows().forEach(skip -> text.append(skip.line()));
     for (BackupFile file : manifest.files()) {
       if (file instanceof Snapshot it) {
         values(text, "snapshot", it.sequence(), it.epoch(), it.timestampNs(), it.outputs());
@@ -115,10 +115,7 @@ public final class BackupManifestCodec {
         long[] row = numbers(line, "epoch", 2);
         epochs.restore(row[0], row[1]);
       }
-      case "skip" -> {
-        long[] row = numbers(line, "skip", 2);
-        skips.add(new Skip(row[0], row[1]));
-      }
+      case "skip" -> skips.add(Skip.parse(line));
       case "snapshot" -> {
         long[] row = numbers(line, "snapshot", 6);
         long previous = snapshots.isEmpty() ? 0 : snapshots.get(snapshots.size() - 1).sequence();

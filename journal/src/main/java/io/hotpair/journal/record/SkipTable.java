@@ -4,9 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The operations that an operator has skipped. They stay in the journal, but never reach the
- * service. Skips are part of the history, so the table goes wherever the records go (R4).
- * Immutable.
+ * The calls to the service that an operator has skipped. Their records stay in the journal. Skips
+ * are part of the history, so the table goes wherever the records go (R4). Immutable.
  *
  * @param rows the skips, in ascending order of sequence numbers.
  */
@@ -17,33 +16,68 @@ public record SkipTable(List<Skip> rows) {
   /** The table of a history without skips. */
   public static final SkipTable NONE = new SkipTable(List.of());
 
-  /** A skipped record. A record that replaces it after a truncation has another epoch. */
-  public record Skip(long epoch, long sequence) {
+  /**
+   * A skipped call. A record that replaces this one after a truncation has another epoch.
+   *
+   * @param call the number of the call among those that the record causes, from 0. Most records
+   *     cause one. Further calls report a skip, or the sessions that the service has closed.
+   */
+  public record Skip(long epoch, long sequence, int call) {
+    /** Creates the skip of a record's first call. */
+    public Skip(long epoch, long sequence) {
+      this(epoch, sequence, 0);
+    }
+
+    /** Reads the words of {@link #line}. */
+    public static Skip parse(String[] words) {
+      if (words.length < 3 || words.length > 4) {
+        throw new IllegalArgumentException("a skip has " + words.length + " words");
+      }
+      int call = words.length == 3 ? 0 : Integer.parseInt(words[3]);
+      return new Skip(Long.parseLong(words[1]), Long.parseLong(words[2]), call);
+    }
+
+    /** Returns the line that stores this skip. Earlier releases read that of a first call. */
+    public String line() {
+      return "skip " + epoch + " " + sequence + (call == 0 ? "" : " " + call) + "\n";
+    }
+
     /** Returns whether a history contains this record. */
     public boolean isIn(EpochTable history) {
       return sequence <= history.lastSequence() && history.epochOf(sequence) == epoch;
     }
 
-    private int compareWith(long otherEpoch, long otherSequence) {
-      return sequence == otherSequence
-          ? Long.compare(epoch, otherEpoch)
-          : Long.compare(sequence, otherSequence);
+    private int compareWith(long otherEpoch, long otherSequence, int otherCall) {
+      if (sequence != otherSequence) {
+        return Long.compare(sequence, otherSequence);
+      }
+      return epoch == otherEpoch
+          ? Integer.compare(call, otherCall)
+          : Long.compare(epoch, otherEpoch);
     }
   }
 
   /** Sorts the rows, and removes duplicates. */
   public SkipTable {
     rows =
-        rows.stream().distinct().sorted((a, b) -> a.compareWith(b.epoch(), b.sequence())).toList();
+        rows.stream()
+            .distinct()
+            .sorted((a, b) -> a.compareWith(b.epoch(), b.sequence(), b.call()))
+            .toList();
   }
 
-  /** Returns whether a record is skipped. Does not allocate. */
+  /** Returns whether a record's first call is skipped. Does not allocate. */
   public boolean contains(long epoch, long sequence) {
+    return contains(epoch, sequence, 0);
+  }
+
+  /** Returns whether a call is skipped. Does not allocate. */
+  public boolean contains(long epoch, long sequence, int call) {
     int low = 0;
     int high = rows.size() - 1;
     // The last row comes first, because every new record follows it.
     for (int at = high; low <= high; at = (low + high) >>> 1) {
-      int order = rows.get(at).compareWith(epoch, sequence);
+      int order = rows.get(at).compareWith(epoch, sequence, call);
       if (order == 0) {
         return true;
       } else if (order < 0) {
@@ -71,6 +105,7 @@ public record SkipTable(List<Skip> rows) {
   }
 
   private Stream<Skip> missingIn(SkipTable other) {
-    return rows.stream().filter(skip -> !other.contains(skip.epoch(), skip.sequence()));
+    return rows.stream()
+        .filter(skip -> !other.contains(skip.epoch(), skip.sequence(), skip.call()));
   }
 }

@@ -1,6 +1,7 @@
 package io.hotpair.journal.record;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -26,6 +27,18 @@ class SkipTableTest {
             TABLE.rows().contains(new Skip(epoch, sequence)), TABLE.contains(epoch, sequence));
       }
     }
+  }
+
+  @Test
+  void shouldStoreEachCallOfARecord(@TempDir Path journal) throws IOException {
+    Files.createDirectory(journal.resolve("segments"));
+    SkipFile.write(journal, TABLE.with(List.of(new Skip(1, 4, 2), new Skip(1, 3, 1))));
+
+    SkipTable read = SkipFile.read(journal);
+
+    assertEquals(6, read.rows().size());
+    assertTrue(read.contains(1, 3) && read.contains(1, 3, 1) && read.contains(1, 4, 2));
+    assertFalse(read.contains(1, 4) || read.contains(1, 4, 1));
   }
 
   @Test

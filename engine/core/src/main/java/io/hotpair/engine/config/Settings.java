@@ -38,12 +38,26 @@ public final class Settings {
   private final String origin;
   private final Map<String, List<String>> repeatedKeys;
 
+  private final List<OutgoingLink> outgoingLinks;
+
+  /**
+   * A link that reads one of a component's streams.
+   *
+   * @param stream the name of the stream.
+   * @param cluster the cluster name of the component that receives the outputs.
+   */
+  public record OutgoingLink(String stream, String cluster) {}
+
   private Settings(Map<Setting, String> values, String origin) {
-    this(values, origin, Map.of());
+    this(values, origin, Map.of(), List.of());
   }
 
   private Settings(
-      Map<Setting, String> values, String origin, Map<String, List<String>> repeatedKeys) {
+      Map<Setting, String> values,
+      String origin,
+      Map<String, List<String>> repeatedKeys,
+      List<OutgoingLink> outgoingLinks) {
+    this.outgoingLinks = outgoingLinks;
     this.values = values;
     this.origin = origin;
     this.repeatedKeys = repeatedKeys;
@@ -127,7 +141,7 @@ public final class Settings {
   /** Returns settings with values that are already parsed, overridden by the system properties. */
   static Settings of(
       Map<Setting, String> values, String origin, Map<String, List<String>> repeatedKeys) {
-    return new Settings(values, origin, repeatedKeys).withSystemProperties();
+    return new Settings(values, origin, repeatedKeys, List.of()).withSystemProperties();
   }
 
   private Settings withSystemProperties() {
@@ -138,7 +152,7 @@ public final class Settings {
         merged.put(setting, WrittenValue.read(setting, System.getProperty(key), "system property"));
       }
     }
-    return new Settings(merged, origin, repeatedKeys);
+    return new Settings(merged, origin, repeatedKeys, outgoingLinks);
   }
 
   private static boolean isOfScripts(String key) {
@@ -177,7 +191,7 @@ public final class Settings {
   public Settings with(Setting setting, Object value) {
     Map<Setting, String> merged = copy();
     merged.put(setting, textOf(setting, value));
-    return new Settings(merged, origin, repeatedKeys);
+    return new Settings(merged, origin, repeatedKeys, outgoingLinks);
   }
 
   private static String textOf(Setting setting, Object value) {
@@ -260,7 +274,22 @@ public final class Settings {
         .toList();
   }
 
-  /** Returns a copy of these settings without the ignored values that {@link #warnings} reports. */
+  /**
+   * Returns the links for which a replica with these settings keeps its outputs. Only the settings
+   * from {@link SystemSettings#replica} have any.
+   */
+  public List<OutgoingLink> outgoingLinks() {
+    return outgoingLinks;
+  }
+
+  Settings withOutgoingLinks(List<OutgoingLink> links) {
+    return new Settings(values, origin, repeatedKeys, links);
+  }
+
+  /**
+   * Returns a copy of these settings without the ignored values that {@link #warnings} reports, and
+   * without {@link #outgoingLinks}.
+   */
   public Settings inEffect() {
     Map<Setting, String> left = copy();
     left.keySet().removeIf(setting -> !setting.hasEffect());

@@ -181,13 +181,17 @@ public final class SystemSettings {
     int portBase = common.getInt(Setting.PORT_BASE) + PORTS * place;
     Settings settings =
         common
-            .with(Setting.CLUSTER, file.name + "." + component)
+            .with(Setting.CLUSTER, clusterOf(component))
             .with(Setting.NODES, nodes)
             .with(Setting.PORT_BASE, portBase);
     for (Map.Entry<Setting, String> own : found.own().entrySet()) {
       settings = settings.with(own.getKey(), own.getValue());
     }
     return settings;
+  }
+
+  private String clusterOf(String component) {
+    return file.name + "." + component;
   }
 
   /**
@@ -202,14 +206,21 @@ public final class SystemSettings {
 
   /**
    * Returns the settings for a component's replica on a host. The result can be used like the
-   * settings of a node in a standalone cluster.
+   * settings of a node in a standalone cluster. A replica with these settings keeps its outputs for
+   * the links that read them.
    *
    * @throws SettingsException if the component does not exist, or has no replica on this host.
    */
   public Settings replica(String component, String host) {
     boolean isThere = componentsOn(host).contains(component);
     file.require(isThere, "component", component, "has no replica on host " + host);
-    return inDirectory(component, host).with(Setting.NODE_ID, nodeId(host));
+    List<Settings.OutgoingLink> outgoing =
+        linksFrom(component).stream()
+            .map(link -> new Settings.OutgoingLink(link.stream(), clusterOf(link.to())))
+            .toList();
+    return inDirectory(component, host)
+        .with(Setting.NODE_ID, nodeId(host))
+        .withOutgoingLinks(outgoing);
   }
 
   /**

@@ -29,8 +29,8 @@ public enum NoticeCode {
           + " between it and this node."),
   NODES_UNREACHABLE(
       "The watchdog receives no heartbeat from any node.",
-      "There is no failover. The nodes are down, or they serve without this watchdog.",
-      "Start the nodes. If they are running, check the network and the firewalls"
+      "There is no failover. The nodes are down or paused, or they serve without this watchdog.",
+      "Start the nodes. If they are running, look on their hosts for `NODE_STALLED` or `HEAP_LOW`. Then check the network and the firewalls"
           + " between them and the watchdog."),
   PRIMARY_UNREACHABLE(
       "This node can reach the watchdog, but receives nothing from the primary.",
@@ -312,8 +312,8 @@ public enum NoticeCode {
           + " refused the file. Or the service does not restore its state from a snapshot.",
       "The node keeps serving and retries, with a delay that doubles from 5 seconds to"
           + " 15 minutes. Its journal grows until a snapshot succeeds, and will fill the disk."
-          + " If the service does not restore a snapshot that it has just written, the node does"
-          + " not retry, and `hotpair status --check` fails.",
+          + " If the service does not restore a snapshot that it has just written, `hotpair status --check` fails."
+          + " The node then retries only if memory ran out, and at most twice.",
       "Fix the cause that the notice names, then run `hotpair snapshot` on this host."
           + " The heap (`-Xmx`) needs at least 4 times the size of the state, plus the heap in use at launch. The disk needs room"
           + " for one snapshot more than `hotpair.snapshot.keep`, plus 320 MiB. If snapshots do"
@@ -321,7 +321,7 @@ public enum NoticeCode {
           + " at a time with the fixed build. Each node replays the journal that it has kept, and"
           + " prunes it after its next snapshot. If the journal is already pruned and the fixed standby diverges, do not restart the primary: state that the snapshots lack would be LOST."),
   SNAPSHOT_UNPROVEN(
-      "The node lacks the memory to prove that the service restores its snapshots. Either the restore ran out of memory, or a third instance would not fit and the service does not free the second one.",
+      "The node lacks the memory to begin the proof that the service restores its snapshots: a third instance would not fit, and the service does not free the second one.",
       "The node takes snapshots and prunes its journal. If the snapshots are faulty, it cannot start again.",
       "Override `onInstanceDiscarded`, and release in it any gauge, listener or thread that refers to the instance's state. The method may be empty. Or give the JVM 4 times the size of the state, plus the heap in use at launch. Then restart one node at a time."),
   SNAPSHOT_UNUSABLE(
@@ -538,7 +538,11 @@ public enum NoticeCode {
       "The notice has no code that this build knows. The application raised it, or a"
           + " process of another release did.",
       "See the notice's text.",
-      "See the notice's text.");
+      "See the notice's text."),
+  LINK_UNDECLARED(
+      "Another component has a link from one of this node's streams, but this node's configuration lacks that link.",
+      "The node keeps the link's outputs only until it restarts. If the other component is down then, outputs that it needs can be LOST.",
+      "Add the link to the system file, or call `ReplicaContext.feeds` on all replicas of this component. Then restart one node at a time. If the link was removed on purpose, restart the nodes too, or its outputs will fill the disk.");
 
   private final String meaning;
   private final String impact;

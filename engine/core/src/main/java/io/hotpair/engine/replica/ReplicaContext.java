@@ -20,10 +20,13 @@ import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.NullMarked;
@@ -43,7 +46,7 @@ public final class ReplicaContext {
   RoleListener roleListener;
   Consumer<Throwable> failureHandler = ReplicaContext::reportToStandardError;
   private final List<ReplicaPlan.Link> links = new ArrayList<>();
-  private final List<String> feeding = new ArrayList<>();
+  private final Map<String, Settings> feeding = new LinkedHashMap<>();
 
   /** Receives the service after its {@code onStart}, and before it has any state. */
   Consumer<ReplicatedService> onServiceStarted = started -> {};
@@ -132,12 +135,22 @@ public final class ReplicaContext {
    * operations. Each output arrives exactly once and in order, even if nodes of either component
    * fail. Configure the same links on all replicas of this component.
    *
+   * <p><b>The source must know of the link, or it may delete outputs that this component still
+   * needs.</b> Call {@link #feeds} on all of the source's replicas, or take their settings from
+   * {@link io.hotpair.engine.config.SystemSettings#replica}.
+   *
    * @param component the name of the source component, as {@link
    *     io.hotpair.engine.service.ServiceContext#link} will report it.
    * @param stream the name of the source's stream.
    * @param source the client settings for the source component.
+   * @throws IllegalArgumentException if this context already has that link.
    */
   public ReplicaContext link(String component, String stream, Settings source) {
+    if (links.stream()
+        .anyMatch(it -> it.component().equals(component) && it.stream().equals(stream))) {
+      throw new IllegalArgumentException(
+          "the link " + component + "." + stream + " is added twice. Add it once");
+    }
     links.add(new ReplicaPlan.Link(component, stream, source));
     return this;
   }
@@ -145,13 +158,23 @@ public final class ReplicaContext {
   /**
    * Declares that another component has a {@link #link} from one of this service's streams. This
    * replica then keeps the stream's outputs until that component has stored them, however long that
-   * component is down.
+   * component is down. Settings from {@link io.hotpair.engine.config.SystemSettings#replica}
+   * declare the links of their system file without this call.
    *
    * @param stream the name of this service's stream.
    * @param component the client settings for the consuming component.
+   * @throws IllegalArgumentException if another cluster with the same name reads that stream.
    */
   public ReplicaContext feeds(String stream, Settings component) {
-    feeding.add(LinkHolds.nameOf(stream, component.get(Setting.CLUSTER)));
+    String name = LinkHolds.nameOf(stream, component.get(Setting.CLUSTER));
+    Settings other = feeding.put(name, component);
+    // The two would share one hold, so the faster would release what the slower still needs.
+    if (other != null
+        && Stream.of(Setting.NODES, Setting.PORT_BASE, Setting.MULTICAST_GROUP)
+            .anyMatch(key -> !other.get(key).equals(component.get(key)))) {
+      throw new IllegalArgumentException(
+          "two clusters have the link " + name + ". Give each its own " + Setting.CLUSTER.key());
+    }
     return this;
   }
 
@@ -289,10 +312,12 @@ public final class ReplicaContext {
     }
     // For measurements, a service can implement StageObserver to observe the pipeline's stages.
     StageObserver stages = service instanceof StageObserver own ? own : StageObserver.NONE;
+    List<String> fed = new ArrayList<>(feeding.keySet());
+    settings.outgoingLinks().forEach(it -> fed.add(LinkHolds.nameOf(it.stream(), it.cluster())));
     plan =
         new ReplicaPlan(
             read,
-            new ReplicaPlan.Application(service, serviceFactory, stages, clock, links, feeding),
+            new ReplicaPlan.Application(service, serviceFactory, stages, clock, links, fed),
             new ReplicaPlan.Threading(process, isDriven, threadFactory, idleStrategy),
             profile,
             eventLog);

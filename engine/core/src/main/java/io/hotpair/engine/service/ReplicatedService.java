@@ -181,6 +181,17 @@ public interface ReplicatedService {
   default void onSessionNamed(long sessionId, String name, long timestampNs) {}
 
   /**
+   * Called instead of a callback that an operator has skipped, at the same sequence number on every
+   * node and in every replay. Do here what must happen in any case, such as consuming a message's
+   * number, or scheduling the next timer. This method may change the state and publish outputs. If
+   * it throws, the replica stops, and an operator can skip this call too. The call needs Hotpair's
+   * rules version 10. The default implementation does nothing.
+   *
+   * <p>A change to this method that affects an earlier skip needs a new {@link #rulesVersion}.
+   */
+  default void onSkipped(SkippedEvent event) {}
+
+  /**
    * Returns a checksum of the whole state, which the nodes compare to detect divergence. Equal
    * states must have equal digests. Different states should almost always have different digests.
    * Hotpair calls this method often, so it must be cheap and must not allocate. Update the digest

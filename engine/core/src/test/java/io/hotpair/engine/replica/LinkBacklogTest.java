@@ -45,15 +45,35 @@ class LinkBacklogTest {
       try (PairHarness target =
           new PairHarness(targetDirectory, CountingService::new, LinkBacklogTest::ofTarget)) {
         for (int id = 0; id < 2; id++) {
-          target.launch(
-              id,
-              new ReplicaContext()
-                  .settings(target.settings(id))
-                  .link("crier", PublishingService.STREAM, source.settings(0)));
+          target.launch(id, linked(source, target, id));
         }
         awaitBacklog(source, 0, 0);
       }
     }
+  }
+
+  @Test
+  void shouldReportAnUndeclaredLink() {
+
+    try (PairHarness source = new PairHarness(sourceDirectory, PublishingService::new);
+        PairHarness target =
+            new PairHarness(targetDirectory, CountingService::new, LinkBacklogTest::ofTarget)) {
+      source.startAll();
+      target.launch(0, linked(source, target, 0));
+      target.launch(1, linked(source, target, 1));
+      for (int id = 0; id < 2; id++) {
+        Path directory = source.journal(id);
+        await(
+            "the source names the link",
+            () -> ProcessState.of(directory).get(0).noticeCodes().containsValue("LINK_UNDECLARED"));
+      }
+    }
+  }
+
+  private static ReplicaContext linked(PairHarness source, PairHarness target, int id) {
+    return new ReplicaContext()
+        .settings(target.settings(id))
+        .link("crier", PublishingService.STREAM, source.settings(0));
   }
 
   private static Settings ofTarget(Settings settings) {

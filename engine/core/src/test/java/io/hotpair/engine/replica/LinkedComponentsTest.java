@@ -55,8 +55,6 @@ class LinkedComponentsTest {
       ReplicaContext context = new ReplicaContext().settings(settings).service(service).host(host);
       if (isLinked) {
         context.link("crier", PublishingService.STREAM, system.component("crier"));
-      } else {
-        context.feeds(PublishingService.STREAM, system.component("counter"));
       }
       resources.push(Replica.launch(context));
     }

@@ -55,7 +55,7 @@ public final class ApplyAgent implements Agent {
   }
 
   /**
-   * Returns the sequence of the operation that the service has not finished, or 0. The read is not
+   * Returns the sequence of the record that the service has not finished, or 0. The read is not
    * synchronized, so that applying pays nothing for it. Only reports may use the result.
    */
   private long runningOperation() {
@@ -73,6 +73,8 @@ public final class ApplyAgent implements Agent {
                 + sequence
                 + ", which came from "
                 + sender
+                + ". The callback was "
+                + node.replicated().failedCallback()
                 + ". Every node stops at this record, also after a restart. Install a"
                 + " fixed build, or stop all nodes and run 'hotpair skip "
                 + sequence

@@ -120,7 +120,7 @@ final class JoinNotices {
           "Its service hangs, or is no faster than the primary's. "
               + THREAD_DUMP
               + ". If the service hangs, fix it and restart this node. Otherwise give this node"
-              + " more CPU time, or reduce the clients' load until it has joined.";
+              + " more CPU time. Links slow down by themselves, but clients do not: if they cause the load, reduce it until this node has joined.";
       case TRIAL ->
           "It has nearly all records, but the primary does not admit it. Check that the primary"
               + " reaches the watchdog, and that the network carries datagrams of hotpair.mtu"

@@ -73,6 +73,13 @@ public interface Disk {
     }
   }
 
+  /** Deletes a file so that no power failure undoes it. */
+  default void deleteDurably(Path file) throws IOException {
+    Path draft = file.resolveSibling(DurableFiles.ASIDE_PREFIX + file.getFileName());
+    rename(file, draft);
+    delete(draft);
+  }
+
   /** Replaces a file's text atomically and durably. */
   default void replace(Path file, String text) throws IOException {
     Path draft = file.resolveSibling(DurableFiles.ASIDE_PREFIX + file.getFileName());

@@ -5,7 +5,6 @@ import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.outputs.CopiedOutputs;
 import io.hotpair.engine.kernel.state.Baseline;
 import io.hotpair.engine.kernel.state.SnapshotException;
-import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.kernel.state.StateSnapshot;
 import io.hotpair.journal.record.EpochTable;
 import java.io.IOException;
@@ -23,8 +22,6 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
 
   private final SnapshotStore store;
   private final CatchUpFiles files;
-  private final String cluster;
-  private final String service;
   private final long shortcutRecords;
   private final Pacer pacer;
   private final SnapshotEvents events;
@@ -55,19 +52,22 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
       SnapshotEvents events) {
     this.store = store;
     this.files = files;
-    this.cluster = cluster;
-    this.service = service;
     this.shortcutRecords = shortcutRecords;
     this.pacer = pacer;
     this.events = events;
-    incoming = new IncomingSnapshot(store, files, this::requireOwn, pacer, events);
+    incoming =
+        new IncomingSnapshot(store, files, file -> file.requireOf(cluster, service), pacer, events);
   }
 
   @Override
   public long shortcut(long lastSequence) {
     SnapshotStore.Newest newest = store.newest();
     long saved = newest.sequence() - lastSequence;
-    boolean isShorter = shortcutRecords > 0 && saved >= shortcutRecords && newest.isWorth(saved);
+    boolean isShorter =
+        shortcutRecords > 0
+            && saved >= shortcutRecords
+            && newest.isWorth(saved)
+            && !store.openProof.isSuspect(newest.sequence());
     return isShorter || lastSequence < baseline().sequence() ? newest.sequence() : 0;
   }
 
@@ -199,24 +199,6 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
         }
         CloseHelper.quietClose(open.remove(i));
       }
-    }
-  }
-
-  private void requireOwn(SnapshotHeader header) {
-    if (!header.cluster().equals(cluster) || !header.service().equals(service)) {
-      throw new IllegalStateException(
-          "the primary's snapshot belongs to cluster '"
-              + header.cluster()
-              + "' and service '"
-              + header.service()
-              + "', but this node has '"
-              + cluster
-              + "' and '"
-              + service
-              + "'. "
-              + (header.cluster().equals(cluster)
-                  ? SnapshotHeader.OTHER_SERVICE_REMEDY
-                  : "Run the same settings on all nodes"));
     }
   }
 

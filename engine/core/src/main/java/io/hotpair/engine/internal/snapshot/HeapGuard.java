@@ -115,13 +115,18 @@ public final class HeapGuard {
     long freeBytes = heap.maxBytes() - heap.usedBytes();
     // The JVM may also clear a soft reference merely because it was not used for a while.
     if (reserve != null && freeBytes < heap.maxBytes() / 4) {
-      wasExhausted = true;
-      throw noRoom("did not fit");
+      throw exhausted();
     }
     reserve =
         freeBytes < heap.maxBytes() / 2
             ? new SoftReference<>(new byte[(int) (reserveBytes / CHUNK_BYTES)][CHUNK_BYTES])
             : null;
+  }
+
+  /** Notes that the second instance did not fit, and returns the error for that. */
+  SnapshotException exhausted() {
+    wasExhausted = true;
+    return noRoom("did not fit");
   }
 
   /** Records why the second instance failed. A service may wrap the error. */

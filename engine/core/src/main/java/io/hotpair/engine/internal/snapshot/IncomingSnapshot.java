@@ -4,7 +4,6 @@ import io.hotpair.engine.kernel.model.Invariants;
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
 import io.hotpair.engine.kernel.outputs.CopiedOutputs;
 import io.hotpair.engine.kernel.state.SnapshotException;
-import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.kernel.state.StateSnapshot;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.EpochTable;
@@ -44,7 +43,7 @@ final class IncomingSnapshot implements AutoCloseable {
 
   private final SnapshotStore store;
   private final CatchUpFiles files;
-  private final Consumer<SnapshotHeader> requireOwn;
+  private final Consumer<SnapshotFile> requireOwn;
   private final Pacer pacer;
   private final SnapshotEvents events;
   private volatile Step step;
@@ -64,7 +63,7 @@ final class IncomingSnapshot implements AutoCloseable {
   IncomingSnapshot(
       SnapshotStore store,
       CatchUpFiles files,
-      Consumer<SnapshotHeader> requireOwn,
+      Consumer<SnapshotFile> requireOwn,
       Pacer pacer,
       SnapshotEvents events) {
     this.store = store;
@@ -241,7 +240,11 @@ final class IncomingSnapshot implements AutoCloseable {
     try {
       partial.force();
       SnapshotFile file = store.verify(partial.path, pacer);
-      requireOwn.accept(file.header());
+      try {
+        requireOwn.accept(file);
+      } catch (SnapshotException e) { // fetching it again would not help
+        throw new IllegalStateException("the primary's " + e.getMessage(), e);
+      }
       verified = file.movedTo(store.path(partial.sequence, partial.epoch));
       if (verified.outputs() > 0) {
         copies = files.openCopies(verified);

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.kernel.model.RulesFeature;
+import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.service.ReplicatedService;
@@ -12,8 +13,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Lets a stopped node skip an operation that makes its service throw. This class reproduces the
- * failure, and then adds the operation to the journal's {@link SkipTable}. Not thread-safe.
+ * Lets a stopped node skip an operation, a timer or a session event that makes its service throw
+ * (S7). This class reproduces the failure, and then adds the call to the journal's {@link
+ * SkipTable}. Not thread-safe.
  *
  * @param outputLog opens the node's output log
  * @param services a supplier of new, empty instances of the node's service
@@ -25,14 +27,14 @@ public record OperationSkipper(
     String cluster,
     Supplier<ReplicatedService> services,
     int sessionWindow) {
-  /** The exception that the service throws for an operation, and who sent the operation. */
-  public record Skipped(Throwable failure, String sender) {}
+  /** The exception, the session or timer that has caused it, and the callback that throws it. */
+  public record Skipped(Throwable failure, String sender, String callback) {}
 
   /**
-   * Skips an operation.
+   * Skips the call that throws at a record.
    *
    * @throws SnapshotException if the service does not throw, or the journal does not contain the
-   *     operation; nothing is changed in these cases
+   *     record; nothing is changed in these cases
    */
   public Skipped leaveOut(long sequence) {
     if (sequence < journal.firstSequence() || sequence > journal.lastSequence()) {
@@ -45,10 +47,6 @@ public record OperationSkipper(
               + sequence);
     }
     SkipTable before = journal.skips();
-    Skip skip = new Skip(journal.epochs().epochOf(sequence), sequence);
-    if (before.rows().contains(skip)) {
-      throw new SnapshotException("this node already skips record " + sequence);
-    }
     if (before.rows().size() >= SkipTable.LIMIT) {
       throw new SnapshotException(
           "the limit of " + SkipTable.LIMIT + " skips is reached. Fix the service");
@@ -56,14 +54,22 @@ public record OperationSkipper(
 
     store.prepare();
     Skipped skipped;
+    int call;
     int rules;
     try (ShadowState shadow = new ShadowState(services.get(), sessionWindow)) {
       advanceToBefore(sequence, shadow);
       Throwable failure = failureAt(sequence, shadow);
-      skipped = new Skipped(failure, shadow.state().failedSender());
-      rules = shadow.state().rules().hotpair();
+      ReplicatedState state = shadow.state();
+      skipped = new Skipped(failure, state.failedSender(), state.failedCallback());
+      call = state.failedCall();
+      rules = state.rules().hotpair();
     }
-    journal.storeSkips(before.with(List.of(skip)));
+    if (call > (RulesFeature.SKIPS_ARE_REPORTED.isIn(rules) ? Short.MAX_VALUE : 0)) {
+      throw new SnapshotException(
+          "rules version " + rules + " cannot skip call " + call + " of a record. Fix the service");
+    }
+    journal.storeSkips(
+        before.with(List.of(new Skip(journal.epochs().epochOf(sequence), sequence, call))));
     if (!RulesFeature.SKIPS_ARE_STORED.isIn(rules)) {
       try {
         writeSnapshot(sequence);
@@ -84,17 +90,20 @@ public record OperationSkipper(
     } catch (RuntimeException | Error e) {
       if (shadow.state().failedAt() != sequence) {
         throw new SnapshotException(
-            "record "
+            "only operations, timers and session events can be skipped, but record "
                 + sequence
-                + " is not an operation that throws in onOperation, so it cannot be skipped",
+                + " fails with "
+                + e,
             e);
       }
       return e;
     }
     throw new SnapshotException(
-        "the service applies record "
-            + sequence
-            + " without an exception, so it must not be skipped");
+        journal.skips().rows().stream().anyMatch(skip -> skip.sequence() == sequence)
+            ? "this node already skips record " + sequence
+            : "the service applies record "
+                + sequence
+                + " without an exception, so it must not be skipped");
   }
 
   /**

@@ -6,24 +6,24 @@ import io.hotpair.engine.kernel.state.SnapshotException;
 public final class ProofFailedException extends SnapshotException {
   private static final long serialVersionUID = 1L;
 
-  /** Whether the instance could not even restore a snapshot that another launch had written. */
-  final boolean isOfInheritedFile;
+  /** Whether the instance ran out of memory, which a faulty snapshot or a small heap can cause. */
+  public final boolean lackedMemory;
 
   /** {@code restored} is the last record of the snapshot. */
-  ProofFailedException(long restored, boolean isOfInheritedFile, Throwable cause) {
+  ProofFailedException(long restored, boolean lackedMemory, Throwable cause) {
     super(
         "a new instance of the service was given the snapshot of record "
             + restored
             + ", and "
-            + findingOf(cause),
+            + (lackedMemory ? "it ran out of memory: " + describe(cause) : findingOf(cause)),
         cause);
-    this.isOfInheritedFile = isOfInheritedFile;
+    this.lackedMemory = lackedMemory;
   }
 
   private static String findingOf(Throwable cause) {
     if (cause instanceof SnapshotDivergenceException divergence) {
       return "its answers, outputs or digest() differed from the live state's by record "
-          + divergence.sequence();
+          + divergence.sequence;
     }
     Throwable thrown = cause instanceof RejectedSnapshotException ? cause.getCause() : cause;
     return thrown == null

@@ -3,10 +3,7 @@ package io.hotpair.engine.internal.snapshot;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.journal.writer.SegmentedJournal;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /**
@@ -20,8 +17,6 @@ import java.util.function.LongSupplier;
 public final class Retention {
   /** The value of {@code heldFrom} that disables journal pruning. */
   public static final long KEEP_ALL = 1;
-
-  private static final String REJECTED_NAME = "rejected";
 
   private final SnapshotStore store;
   private final SegmentedJournal journal;
@@ -101,39 +96,20 @@ public final class Retention {
         entries.size() > keep
             || (entries.size() == keep
                 && journal.usage().get(0).lastSequence() <= entries.get(keep - 1).sequence());
-    if (!couldDelete || !isDispensable(entries.get(0))) {
+    if (!couldDelete || !store.isDispensable(entries.get(0), entries, journal.firstSequence())) {
       return null;
     }
     SnapshotFile newest = store.verify(entries.get(0).path(), pacer);
     return RulesFeature.BUFFERS_ARE_CLEAN.isIn(newest.rules()) ? newest : null;
   }
 
-  /**
-   * Moves snapshots that have failed their proof out of the way of the next start, as far as the
-   * node can start without them (S3).
-   */
-  void reject(LongPredicate isSuspect) throws IOException {
-    List<SnapshotStore.Entry> suspects =
-        entries().stream()
-            .filter(it -> isSuspect.test(it.sequence()) && isDispensable(it))
-            .toList();
-    if (suspects.isEmpty()) {
-      return;
+  /** Stores the verdict of a failed proof, and moves its snapshots out of the way. */
+  void rejectSuspects() {
+    try {
+      store.openProof.save();
+    } finally {
+      store.rejectSuspects(journal.firstSequence(), it -> it.sequence() <= journal.lastSequence());
     }
-    Path rejected = store.directory().resolve(REJECTED_NAME);
-    store.disk().deleteTree(rejected);
-    store.disk().createDirectories(rejected);
-    for (SnapshotStore.Entry suspect : suspects) {
-      store.moveTo(rejected, suspect);
-    }
-  }
-
-  /** Returns whether the journal leads to a snapshot, from an older snapshot or from record 1. */
-  private boolean isDispensable(SnapshotStore.Entry snapshot) {
-    long needed = Math.max(journal.firstSequence() - 1, store.baseline().sequence());
-    return needed == 0
-        || entries().stream()
-            .anyMatch(it -> it.sequence() >= needed && it.sequence() < snapshot.sequence());
   }
 
   /**

@@ -108,12 +108,8 @@ final class ShadowState implements AutoCloseable {
       return failure instanceof RejectedSnapshotException;
     }
     // The JVM reports a disk error under a mapped file as an InternalError, at any later moment.
-    return !(failure instanceof InternalError) && (isRestoring || state.isInDoubt());
-  }
-
-  /** Returns whether a restore has begun, and has not completed. */
-  boolean isRestoring() {
-    return isRestoring;
+    return failure instanceof SnapshotDivergenceException
+        || (!(failure instanceof InternalError) && (isRestoring || state.isInDoubt()));
   }
 
   ReplicatedService service() {
@@ -122,10 +118,6 @@ final class ShadowState implements AutoCloseable {
 
   boolean hasAppliedOperation() {
     return hasAppliedOperation;
-  }
-
-  int serviceVersion() {
-    return state.rules().service();
   }
 
   ReplicatedState state() {

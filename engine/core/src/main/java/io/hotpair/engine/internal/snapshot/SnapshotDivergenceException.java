@@ -4,9 +4,9 @@ package io.hotpair.engine.internal.snapshot;
 public final class SnapshotDivergenceException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  private final long sequence;
-  private final long liveDigest;
-  private final long replayedDigest;
+  public final long sequence;
+  public final long liveDigest;
+  public final long replayedDigest;
 
   SnapshotDivergenceException(long sequence, long liveDigest, long replayedDigest) {
     super(
@@ -21,20 +21,5 @@ public final class SnapshotDivergenceException extends RuntimeException {
     this.sequence = sequence;
     this.liveDigest = liveDigest;
     this.replayedDigest = replayedDigest;
-  }
-
-  /** Returns the sequence number of the record at which the digests differ. */
-  public long sequence() {
-    return sequence;
-  }
-
-  /** Returns the digest of the live state. */
-  public long liveDigest() {
-    return liveDigest;
-  }
-
-  /** Returns the digest of the instance that replayed the journal. */
-  public long replayedDigest() {
-    return replayedDigest;
   }
 }

@@ -18,12 +18,9 @@ public interface SnapshotEvents {
   /** Called when the state replayed for a snapshot differs from the live state. */
   default void onDivergence(SnapshotDivergenceException divergence) {}
 
-  /** Called when the state of the proof changes, or its decision on pruning. */
+  /** Called when the state of the proof changes. A failure counts until a proof passes. */
   default void onProofTransition(
-      SnapshotProof.State from,
-      SnapshotProof.State to,
-      SnapshotProof.Pruning pruning,
-      String reason) {}
+      SnapshotProof.State from, SnapshotProof.State to, boolean hasFailed, String reason) {}
 
   /** Called when an instance has restored a snapshot, and matched the live state at a record. */
   default void onProven(long sequence) {}
@@ -35,8 +32,8 @@ public interface SnapshotEvents {
    */
   default void onProofFailed(long sequence, ProofFailedException failure, boolean isPruned) {}
 
-  /** Called when an older snapshot cannot be read, so that pruning waits for the next one. */
-  default void onProofPostponed(ProofFailedException cause) {}
+  /** Called when a stored snapshot cannot be tested, so that pruning waits for the next one. */
+  default void onProofPostponed(String why) {}
 
   /** Called when the heap had no room for the proof. Pruning continues. */
   default void onProofWaived() {}

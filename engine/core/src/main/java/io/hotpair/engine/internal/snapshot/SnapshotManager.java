@@ -1,8 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
-import io.hotpair.engine.internal.snapshot.SnapshotProof.Pruning;
+import io.hotpair.engine.internal.snapshot.SnapshotProof.State;
 import io.hotpair.engine.kernel.state.SnapshotException;
-import java.io.IOException;
 import java.util.function.IntSupplier;
 import org.agrona.concurrent.NanoClock;
 
@@ -57,8 +56,9 @@ public final class SnapshotManager {
   /** The record at or after which the live state has been asked for a digest, or 0. */
   private long awaitedDigest;
 
-  /** Why the latest proof failed. */
-  private String proofFailure;
+  private String proofFailure = "the snapshot proof has failed";
+
+  private boolean isStoredProofDue = true;
 
   private enum Purpose {
     /** The snapshot only speeds up the next start. */
@@ -69,8 +69,8 @@ public final class SnapshotManager {
     PROOF
   }
 
-  /** The snapshot in progress, with the live state's digest at its last record. */
-  private record Goal(long sequence, long liveDigest, Purpose purpose) {
+  /** The snapshot in progress. */
+  private record Goal(long sequence, Purpose purpose) {
     boolean isRequested() {
       return purpose == Purpose.REQUESTED;
     }
@@ -118,25 +118,30 @@ public final class SnapshotManager {
     if (goal == null) {
       begin();
     }
-    if (goal == null && !isAwaitingDigest() && proof.pruning() == Pruning.UNDECIDED) {
+    if (goal == null && !isAwaitingDigest() && isStoredProofDue) {
+      isStoredProofDue = false;
       beginProof();
     }
     if (goal != null) {
       approach();
       count++;
     }
+    boolean mayPrune = proof.isPassedFor(source.rules());
     if (isRetentionDue
-        && proof.pruning() == Pruning.ALLOWED
+        && (mayPrune || store.openProof.hasSuspects())
         && !retentionBackoff.isWaiting(clock.nanoTime())) {
-      isRetentionDue = runRetention();
+      isRetentionDue = runRetention(mayPrune);
       count += isRetentionDue ? 0 : 1; // Waiting for a joining replica does not count as work.
     }
     return count;
   }
 
-  private boolean runRetention() {
+  private boolean runRetention(boolean mayPrune) {
     try {
-      boolean isHeldBack = retention.run();
+      if (store.openProof.hasSuspects() && !mayPrune) {
+        retention.rejectSuspects();
+      }
+      boolean isHeldBack = mayPrune && retention.run();
       if (retentionBackoff.hasFailed()) {
         retentionBackoff.onSuccess();
         events.onRetentionRecovered();
@@ -176,7 +181,7 @@ public final class SnapshotManager {
     // Keep the record while waiting, because a busy node's digest always trails its position.
     long current = isAwaitingDigest() ? awaitedDigest : source.committed();
     awaitedDigest = 0;
-    if (proof.hasFailed(source.rules().service())) {
+    if (!proof.mayTry(source.rules())) {
       if (isRequested) {
         request.refuse(proofFailure + ". Deploy a build that restores its snapshots");
       }
@@ -212,7 +217,8 @@ public final class SnapshotManager {
     lastBytes = source.journal().appendedBytes();
     lastNs = clock.nanoTime();
     lastSequence = sequence;
-    goal = new Goal(sequence, source.digest(sequence), purpose);
+    goal = new Goal(sequence, purpose);
+    snapshotter.aimAt(sequence, source.digest(sequence));
     if (snapshotter.canRepeatProof()) {
       proof.repeatIfOld();
     }
@@ -226,17 +232,15 @@ public final class SnapshotManager {
   /** Proves an earlier launch's snapshots, because a quiet node may not take another for long. */
   private void beginProof() {
     try {
-      SnapshotFile stored = retention.snapshotToProve();
+      // After a failure, only a later snapshot can repeat the test that has failed.
+      boolean isDue = proof.state() == State.DUE && !store.openProof.hasSuspects();
+      SnapshotFile stored = isDue ? retention.snapshotToProve() : null;
       if (stored != null) {
-        long digest = Snapshotter.asLive(stored.header().digest());
-        goal = new Goal(stored.sequence(), digest, Purpose.PROOF);
-        return;
+        snapshotter.aimAt(stored.sequence(), Snapshotter.asLive(stored.header().digest()));
+        goal = new Goal(stored.sequence(), Purpose.PROOF);
       }
     } catch (RuntimeException | OutOfMemoryError e) {
-      // Retention reports a file that it cannot read.
-    }
-    if (!Thread.currentThread().isInterrupted()) {
-      proof.allowPruning("there is no stored snapshot to prove");
+      // The next snapshot has its own proof, and reports a lasting cause.
     }
   }
 
@@ -246,11 +250,10 @@ public final class SnapshotManager {
       if (!now.isRequested()) { // an operator may know better than the estimate
         snapshotter.requireRoom();
       }
-      if (snapshotter.follow(now.sequence(), now.liveDigest(), PIECE_RECORDS, paceOf(now))) {
+      if (snapshotter.follow(
+          PIECE_RECORDS, paceOf(now), now.purpose() == Purpose.PROOF ? null : events::onTaken)) {
         finish(now);
       }
-    } catch (ProofFailedException e) {
-      onProofFailed(now, e);
     } catch (Throwable e) { // the service's code runs here, and can throw anything
       if (!Thread.currentThread().isInterrupted()) { // An interrupt means shutdown.
         onNotTaken(now, e);
@@ -259,63 +262,44 @@ public final class SnapshotManager {
   }
 
   private void finish(Goal reached) {
-    if (reached.purpose() != Purpose.PROOF) {
-      events.onTaken(snapshotter.take(reached.sequence(), reached.liveDigest()));
-      snapshotBackoff.onSuccess();
-    }
+    snapshotBackoff.onSuccess();
     goal = null;
     isRetentionDue = true;
-    proof.allowPruning("a replay has reached the newest snapshot");
     if (reached.isRequested() || request.isStuck()) {
       request.delete();
     }
   }
 
   private void onNotTaken(Goal failed, Throwable cause) {
-    if (cause instanceof SnapshotDivergenceException divergence) {
-      proof.stopPruning("a replay differs from the live state");
+    goal = null;
+    isRetentionDue = true;
+    String why = SnapshotException.describe(cause);
+    if (cause instanceof ProofFailedException failure) {
+      proofFailure = why;
+      runRetention(false); // the notice may lead to a restart at once
+      events.onProofFailed(failed.sequence(), failure, source.journal().firstSequence() > 1);
+    } else if (cause instanceof SnapshotDivergenceException divergence) {
       events.onDivergence(divergence);
-      onFailure(failed, divergence.getMessage());
     } else if (failed.purpose() == Purpose.PROOF) {
-      // Only a mismatch or a failed restore stops pruning. The next snapshot reports a lasting
-      // cause.
-      goal = null;
-      if (proof.pruning() == Pruning.UNDECIDED) {
-        proof.allowPruning("the proof could not run");
-      }
-    } else {
-      String why = SnapshotException.describe(cause);
-      events.onNotTaken(failed.sequence(), why);
-      onFailure(failed, why);
-    }
-  }
-
-  private void onProofFailed(Goal failed, ProofFailedException failure) {
-    if (failed.purpose() == Purpose.PROOF && failure.isOfInheritedFile) {
-      // This build may no longer read an older snapshot's format. The next snapshot decides.
-      events.onProofPostponed(failure);
-      goal = null;
+      events.onProofPostponed(why); // this build may no longer read an older snapshot's format
       return;
+    } else {
+      events.onNotTaken(failed.sequence(), why);
     }
-    proofFailure = failure.getMessage();
-    try {
-      retention.reject(proof::isOwn);
-    } catch (IOException | RuntimeException e) {
-      events.onRetentionFailed(SnapshotException.describe(e));
-      retentionBackoff.onFailure(clock.nanoTime());
+    snapshotBackoff.onFailure(clock.nanoTime());
+    lastSequence = store.newest().sequence();
+    if (failed.isRequested()) {
+      request.refuse(why);
     }
-    events.onProofFailed(failed.sequence(), failure, source.journal().firstSequence() > 1);
-    onFailure(failed, proofFailure);
   }
 
   /**
    * Returns whether a node that shuts down may store its live state, from which it would start
-   * next. It must not after a failed proof, or in place of a proof that the shutdown interrupted.
-   * Call this after the background thread has ended.
+   * next. No instance has tested the operations since an inconclusive proof. Call this after the
+   * background thread has ended.
    */
   public boolean allowsLastSnapshot() {
-    return proof.pruning() != Pruning.STOPPED
-        && (goal == null || proof.isSettledFor(source.rules().service()));
+    return proof.isPassedFor(source.rules()) && proof.state() != State.INCONCLUSIVE;
   }
 
   /** A replay that kept to its share could fall behind for good, until the disk is full (L3). */
@@ -325,15 +309,6 @@ public final class SnapshotManager {
       return unlimited;
     }
     return now.purpose() != Purpose.OPTIONAL || isUrgent() ? snapshotter.guarded : leisurely;
-  }
-
-  private void onFailure(Goal failed, String why) {
-    goal = null;
-    snapshotBackoff.onFailure(clock.nanoTime());
-    lastSequence = store.newest().sequence();
-    if (failed.isRequested()) {
-      request.refuse(why);
-    }
   }
 
   /**

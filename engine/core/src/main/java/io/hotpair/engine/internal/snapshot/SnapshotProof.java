@@ -1,40 +1,28 @@
 package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
-import io.hotpair.engine.kernel.model.RulesFeature;
+import io.hotpair.engine.kernel.state.SnapshotException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The state machine that proves that the service restores its snapshots, and decides whether the
- * node may prune (S3).
+ * The state machine that proves that the service restores its snapshots. Its state alone decides
+ * whether the node may store a snapshot or prune (S3, S6).
  *
  * <p>Halfway to a snapshot, the second instance writes a <i>trial snapshot</i> and is discarded. A
  * fresh instance restores the trial, replays the other half, and must reproduce the live digests.
  * Only that instance writes the real snapshot. Records therefore follow the trial even in a quiet
  * cluster, and a faulty snapshot never reaches a restart, a joining replica or a backup.
  *
- * <pre>
- * DUE --> PLANNED --> TESTING --> PROVEN
- *            |           |------> INCONCLUSIVE --> PLANNED
- *            |           |------> FAILED
- *            '-----------'------> WAIVED
- * </pre>
- *
- * <p>An idle cluster goes from DUE straight to TESTING or WAIVED. An interrupted proof returns to
- * DUE, and so does any state under a new service version. A mismatch that shows after the proof
- * also leads to FAILED.
- *
- * <p>{@link SnapshotManager} schedules the work and {@link Snapshotter} does it. Both report to
- * this class, where only {@link #transition} changes the state. Not thread-safe.
+ * <p>{@link SnapshotManager} schedules the work and {@link Snapshotter} does it. Not thread-safe.
  */
 public final class SnapshotProof {
   /** A sequence number that no replay reaches. */
-  private static final long NEVER = Long.MAX_VALUE;
+  static final long NEVER = Long.MAX_VALUE;
 
-  /** Bounds the instances that a nearly idle service leaks. */
-  private static final int MAX_TRIALS = 3;
+  /** Bounds the instances that repeated proofs leak, and how often they fill the heap. */
+  private static final int MAX_ATTEMPTS = 3;
 
   private static final long REPEAT_INTERVAL_NS = TimeUnit.HOURS.toNanos(1);
 
@@ -50,54 +38,66 @@ public final class SnapshotProof {
     PROVEN,
     /** No operation followed the trial, which shows little. The next operations get another. */
     INCONCLUSIVE,
-    /** The node lacks the memory for a proof, and takes snapshots without one. */
+    /** The node lacks the memory to begin a proof, and takes snapshots without one. */
     WAIVED,
-    /** The node takes no snapshots. It does not retry, because a retry could pass by chance. */
-    FAILED
+    /** A snapshot of this launch was not restored, or has led to another state. */
+    FAILED;
+
+    /** Lists the transitions. An omitted field can show at any time, so every state can fail. */
+    boolean mayBecome(State next) {
+      return next == FAILED
+          || switch (this) {
+            case DUE -> next == PLANNED || next == TESTING || next == WAIVED;
+            case PLANNED -> next == DUE || next == TESTING || next == WAIVED;
+            case TESTING -> next == DUE || next == PROVEN || next == INCONCLUSIVE;
+            case INCONCLUSIVE -> next == DUE || next == PLANNED;
+            case PROVEN, WAIVED, FAILED -> next == DUE;
+          };
+    }
+
+    /** Returns whether the node may store the second instance's state, and prune. */
+    public boolean isPassed() {
+      return this == PROVEN || this == INCONCLUSIVE || this == WAIVED;
+    }
   }
 
-  /**
-   * Whether retention may rely on the stored snapshots. This outlasts a {@link State}: a suspect
-   * snapshot is still on disk while the next proof runs.
-   */
-  public enum Pruning {
-    /** All snapshots are from an earlier launch, which may never have proven them. */
-    UNDECIDED,
-    ALLOWED,
-    /** An instance has failed or differed, and no snapshot has been taken since. */
-    STOPPED
-  }
-
+  private final OpenProof open;
   private final SnapshotEvents events;
   private final NanoClock clock;
   private State state = State.DUE;
-  private Pruning pruning = Pruning.UNDECIDED;
 
-  /** The service version to which the state refers. */
-  private int version;
+  /** The newest rules that an instance has reached. The state refers to their service version. */
+  private RuleVersions rules = RuleVersions.FIRST;
 
-  private int failedVersion;
-  private int trials;
+  private int attempts;
+  private boolean isRetryDue;
   private long trialAt;
   private long passedNs;
 
   /** The first snapshot that this launch has written since it began to test a service version. */
   private long firstOwn = NEVER;
 
-  public SnapshotProof(SnapshotEvents events, NanoClock clock) {
+  public SnapshotProof(SnapshotStore store, SnapshotEvents events, NanoClock clock) {
+    open = store.openProof;
     this.events = events;
     this.clock = clock;
   }
 
-  private void transition(State next, Pruning nextPruning, String reason) {
-    if (next == state && nextPruning == pruning) {
+  /** Makes every transition. An illegal one stops pruning, but never the node. */
+  private void become(State next, String why) {
+    State previous = state;
+    if (next == previous) {
       return;
     }
-    State previous = state;
-    state = next;
-    pruning = nextPruning;
+    boolean isLegal = previous.mayBecome(next);
+    state = isLegal ? next : State.FAILED;
+    isRetryDue = false;
     try {
-      events.onProofTransition(previous, next, nextPruning, reason);
+      if (!isLegal) {
+        events.onNotTaken(
+            trialAt, "a bug took the snapshot proof from " + previous + " to " + next);
+      }
+      events.onProofTransition(previous, state, open.hasSuspects(), why);
     } catch (OutOfMemoryError e) {
       // A query can fill the heap for a while. That must neither stop the node nor hide a verdict.
     }
@@ -109,19 +109,23 @@ public final class SnapshotProof {
    * @param halfway finds the place for a trial between the instance's record and the goal.
    */
   long plan(ShadowState instance, long goal, RuleVersions live, LongSupplier halfway) {
-    if (instance.serviceVersion() > version) {
-      version = instance.serviceVersion();
-      trials = 0;
-      transition(State.DUE, pruning, "a new service version is active");
+    RuleVersions reached = instance.state().rules();
+    if (reached.service() > rules.service()) {
+      attempts = 0;
+      become(State.DUE, "a new service version is active");
+    } else if (state == State.FAILED && mayTry(reached)) {
+      become(State.DUE, "the node tries again");
     }
-    RuleVersions rules = instance.state().rules();
-    if (rules.service() < version || isUpgrading(rules)) {
+    if (!reached.covers(rules)) {
       return NEVER;
     }
+    rules = reached;
     boolean isWorthTesting = rules.hotpair() >= live.hotpair() && instance.hasAppliedOperation();
     if (isWorthTesting && (state == State.DUE || state == State.INCONCLUSIVE)) {
-      trialAt = halfway.getAsLong();
-      transition(State.PLANNED, pruning, "the trial follows record " + trialAt);
+      // At another record than the one that has failed, a faulty snapshot could pass by chance.
+      long failedAt = open.testedRecord();
+      trialAt = failedAt >= instance.sequence() && failedAt < goal ? failedAt : halfway.getAsLong();
+      become(State.PLANNED, "the trial follows record " + trialAt);
     }
     return switch (state) {
       case DUE -> goal; // Even an idle cluster stores no snapshot without a trial.
@@ -131,71 +135,71 @@ public final class SnapshotProof {
   }
 
   /**
-   * Before rules version 8, a correct snapshot can lack what is left in the service's buffers (S1).
-   * A new cluster skips those versions.
+   * Returns whether a snapshot may begin. Newer rules of Hotpair can end a failure too, because a
+   * snapshot before rules version 8 lacks what is left in the service's buffers (S1).
    */
-  private static boolean isUpgrading(RuleVersions rules) {
-    return rules.hotpair() > RuleVersions.FIRST.hotpair()
-        && !RulesFeature.BUFFERS_ARE_CLEAN.isIn(rules);
+  boolean mayTry(RuleVersions inForce) {
+    return state != State.FAILED || isRetryDue || !rules.covers(inForce);
   }
 
-  void onTrialWritten() {
-    if (trials++ == 0) {
-      firstOwn = NEVER;
+  /** Begins the test. From now on, only a pass lets this node prune, also after a restart. */
+  void onTrialWritten(long sequence) {
+    open.onBegun(rules.service(), sequence);
+    firstOwn = attempts++ == 0 ? NEVER : firstOwn;
+    become(State.TESTING, "the trial is written");
+  }
+
+  /** Called instead of a trial for which the heap has no room. */
+  void waive() {
+    if (open.isFor(rules.service())) {
+      throw new SnapshotException(
+          "an earlier proof of the service's snapshots has not passed, and the heap has no room for"
+              + " another; set -Xmx to at least 4 times the size of the state, plus the heap in use at launch");
     }
-    transition(State.TESTING, pruning, "the trial is written");
+    events.onProofWaived();
+    become(State.WAIVED, "there is no room for a fresh instance");
   }
 
   /** Called when an instance has matched the live digest at its goal. */
   void onGoalReached(ShadowState instance) {
     if (state == State.TESTING) {
       passedNs = clock.nanoTime();
-      boolean isFinal = instance.hasAppliedOperation() || trials >= MAX_TRIALS;
-      transition(isFinal ? State.PROVEN : State.INCONCLUSIVE, pruning, "the digests match");
+      boolean isFinal = instance.hasAppliedOperation() || attempts >= MAX_ATTEMPTS;
+      become(isFinal ? State.PROVEN : State.INCONCLUSIVE, "the digests match");
       events.onProven(instance.sequence());
     }
-  }
-
-  /**
-   * Repeats an unfinished proof, unless the fresh instance lacked memory. Restoring can need more
-   * memory than replaying, so a node that insisted on the proof might never take a snapshot.
-   */
-  void onInstanceLost(boolean lackedMemory) {
-    if (state == State.TESTING && lackedMemory) {
-      waive("the fresh instance ran out of memory");
-    } else if (state == State.PLANNED || state == State.TESTING) {
-      transition(State.DUE, pruning, "the instance was discarded");
+    if (state.isPassed()) {
+      open.onPassed(rules.service());
     }
   }
 
-  void waive(String reason) {
-    transition(State.WAIVED, pruning, reason);
-    events.onProofWaived();
+  /**
+   * Fails the proof. The node tries again only if the cause may have passed, because a retry could
+   * otherwise succeed by chance.
+   */
+  void fail(SnapshotFile restored, boolean lackedMemory) {
+    int version = restored.rules().service();
+    open.onFailed(version, restored.sequence(), Math.min(firstOwn, restored.sequence()));
+    become(State.FAILED, "a snapshot of this launch has failed");
+    isRetryDue = (lackedMemory || version < rules.service()) && attempts < MAX_ATTEMPTS;
   }
 
   /**
-   * Called when an instance has failed or differed after it was given a snapshot of this launch.
+   * Called when an instance is gone, and nothing speaks against a snapshot of this launch.
+   *
+   * @param isInDoubt whether the service has thrown or differed, which voids an earlier pass.
    */
-  void onOwnSnapshotFaulty(int serviceVersion) {
-    failedVersion = Math.max(failedVersion, serviceVersion);
-    transition(
-        hasFailed(version) ? State.FAILED : state,
-        Pruning.STOPPED,
-        "a snapshot of this launch is faulty");
-  }
-
-  void stopPruning(String reason) {
-    transition(state, Pruning.STOPPED, reason);
-  }
-
-  void allowPruning(String reason) {
-    transition(state, Pruning.ALLOWED, reason);
+  void onInstanceLost(boolean isInDoubt) {
+    if (state == State.PLANNED || state == State.TESTING || (isInDoubt && state.isPassed())) {
+      become(State.DUE, "the instance was discarded");
+    }
   }
 
   /** Call this only for a service that frees its instances, because each proof discards one. */
   void repeatIfOld() {
-    if (isSettled() && clock.nanoTime() - passedNs >= REPEAT_INTERVAL_NS) {
-      transition(State.DUE, pruning, "no proof has passed for an hour");
+    if (state == State.PROVEN && clock.nanoTime() - passedNs >= REPEAT_INTERVAL_NS) {
+      attempts = 1;
+      become(State.DUE, "no proof has passed for an hour");
     }
   }
 
@@ -209,21 +213,12 @@ public final class SnapshotProof {
     onInstanceLost(false);
   }
 
-  Pruning pruning() {
-    return pruning;
+  State state() {
+    return state;
   }
 
-  /** Returns whether snapshots of a service version need no further trial. */
-  boolean isSettledFor(int serviceVersion) {
-    return isSettled() && version == serviceVersion;
-  }
-
-  private boolean isSettled() {
-    return state == State.PROVEN || state == State.WAIVED;
-  }
-
-  boolean hasFailed(int serviceVersion) {
-    return serviceVersion <= failedVersion;
+  boolean isPassedFor(RuleVersions inForce) {
+    return state.isPassed() && rules.service() == inForce.service();
   }
 
   /** Returns whether a snapshot was written on the strength of this launch's latest proof. */

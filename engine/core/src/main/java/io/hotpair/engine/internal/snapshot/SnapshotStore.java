@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
@@ -30,6 +30,7 @@ public final class SnapshotStore {
   /** The name of the snapshot directory within the node's directory. */
   public static final String DIRECTORY_NAME = "snapshots";
 
+  private static final String REJECTED_NAME = "rejected";
   private static final String ASIDE_PREFIX = ".tmp-";
   private static final Pattern NAME = Pattern.compile("s(\\d{1,18})-e(\\d{1,18})");
 
@@ -43,9 +44,9 @@ public final class SnapshotStore {
   /** The number of bytes written between checks of the free space. */
   private static final long CHECK_BYTES = 1 << 20;
 
+  final OpenProof openProof;
   private final Disk disk;
   private final Path directory;
-  private final LongSupplier freeBytes;
   private volatile Newest newest = Newest.NONE;
   private volatile Baseline baseline = Baseline.NONE;
 
@@ -90,19 +91,9 @@ public final class SnapshotStore {
   }
 
   public SnapshotStore(Disk disk, Path nodeDirectory) {
-    this(disk, nodeDirectory, () -> freeBytes(disk, nodeDirectory));
-  }
-
-  /** The snapshots may have a disk of their own. */
-  private static long freeBytes(Disk disk, Path nodeDirectory) {
-    Path own = nodeDirectory.resolve(DIRECTORY_NAME);
-    return disk.freeBytes(disk.exists(own) ? own : nodeDirectory);
-  }
-
-  SnapshotStore(Disk disk, Path nodeDirectory, LongSupplier freeBytes) {
     this.disk = disk;
     directory = nodeDirectory.resolve(DIRECTORY_NAME);
-    this.freeBytes = freeBytes;
+    openProof = new OpenProof(disk, nodeDirectory);
   }
 
   /** Returns the snapshot directory, which may not exist. */
@@ -207,6 +198,7 @@ public final class SnapshotStore {
       String cluster,
       String service,
       BiConsumer<Path, String> onSkipped) {
+    rejectSuspects(firstSequence, entry -> entry.isIn(epochs)); // a crash may have interrupted that
     for (Entry entry : list()) {
       if (entry.sequence() > epochs.lastSequence()) {
         onSkipped.accept(
@@ -234,6 +226,38 @@ public final class SnapshotStore {
     return null;
   }
 
+  /**
+   * Moves away the snapshots whose proof has failed, as far as the node can do without them (S6).
+   */
+  void rejectSuspects(long firstRecord, Predicate<Entry> isOfHistory) {
+    List<Entry> all =
+        openProof.hasSuspects() ? list().stream().filter(isOfHistory).toList() : List.of();
+    List<Entry> suspects =
+        all.stream()
+            .filter(it -> openProof.isSuspect(it.sequence()) && isDispensable(it, all, firstRecord))
+            .toList();
+    Path rejected = directory.resolve(REJECTED_NAME);
+    try {
+      if (!suspects.isEmpty()) {
+        disk.deleteTree(rejected);
+        disk.createDirectories(rejected);
+      }
+      for (Entry suspect : suspects) {
+        moveTo(rejected, suspect);
+      }
+    } catch (IOException e) {
+      throw new SnapshotException("cannot move faulty snapshots to " + rejected + ": " + e, e);
+    }
+  }
+
+  /** Returns whether the journal leads to a snapshot, from an older snapshot or from record 1. */
+  boolean isDispensable(Entry snapshot, List<Entry> all, long firstRecord) {
+    long needed = Math.max(firstRecord - 1, BaselineFile.read(this).sequence());
+    return needed == 0
+        || all.stream()
+            .anyMatch(it -> it.sequence() >= needed && it.sequence() < snapshot.sequence());
+  }
+
   private static void requireHistory(SnapshotFile file, EpochTable epochs) {
     SnapshotHeader header = file.header();
     if (!header.epochs().isSameAs(epochs.upTo(header.sequence()))) {
@@ -249,6 +273,7 @@ public final class SnapshotStore {
   public void prepare() {
     try {
       disk.createDirectories(directory);
+      openProof.load();
       for (Path file : disk.list(directory)) {
         if (file.getFileName().toString().startsWith(ASIDE_PREFIX)) {
           disk.delete(file);
@@ -278,7 +303,9 @@ public final class SnapshotStore {
   }
 
   boolean hasSpace(long bytes) {
-    return freeBytes.getAsLong() - bytes >= MIN_FREE_BYTES;
+    // The snapshots may have a disk of their own.
+    Path measured = disk.exists(directory) ? directory : directory.toAbsolutePath().getParent();
+    return disk.freeBytes(measured) - bytes >= MIN_FREE_BYTES;
   }
 
   /**

@@ -6,6 +6,7 @@ import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.service.ReplicatedService;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -28,8 +29,11 @@ public final class Snapshotter {
   private final HeapGuard heap;
   private final SnapshotInstance instance;
 
-  /** The snapshot from which the instance started, or null if it started empty. */
-  private Origin origin;
+  /**
+   * The snapshot of this launch from which the instance started, or null. Another build may have
+   * written any other snapshot, and the live state came from it too.
+   */
+  private SnapshotFile origin;
 
   /** The record at which the current snapshot ends, and the digest that is expected there. */
   private long goal;
@@ -39,22 +43,6 @@ public final class Snapshotter {
   private volatile CorruptSnapshotException corruption;
   private long replayed;
   private long replayNs;
-
-  /**
-   * A snapshot that an instance was given.
-   *
-   * @param isOwn whether this launch wrote it. Another build may have written any other snapshot.
-   * @param hadRoom whether it is a trial for which {@link HeapGuard#hasRoomForThird} held
-   */
-  private record Origin(long sequence, int serviceVersion, boolean isOwn, boolean hadRoom) {
-    static Origin ofTrial(SnapshotFile file, boolean hadRoom) {
-      return new Origin(file.sequence(), file.rules().service(), true, hadRoom);
-    }
-
-    static Origin ofStored(SnapshotFile file, boolean isOwn) {
-      return new Origin(file.sequence(), file.rules().service(), isOwn, false);
-    }
-  }
 
   /**
    * Describes a completed snapshot.
@@ -76,11 +64,7 @@ public final class Snapshotter {
    */
   public record Subject(Supplier<ReplicatedService> services, String cluster, int sessionWindow) {}
 
-  /**
-   * Creates a snapshotter. Nothing is read until the first snapshot.
-   *
-   * @param heap a guard that was created before the serving instance had any state
-   */
+  /** {@code heap} must have been created before the serving instance had any state. */
   public Snapshotter(
       SnapshotStore store,
       JournalSource source,
@@ -98,12 +82,7 @@ public final class Snapshotter {
     guarded = pacer.checking(heap::check);
   }
 
-  /**
-   * Checks that the snapshot is likely to fit on disk, and that the second instance is likely to
-   * fit in the heap.
-   *
-   * @throws SnapshotException if either is unlikely to fit
-   */
+  /** Throws a {@link SnapshotException} if the file or the second instance is unlikely to fit. */
   void requireRoom() {
     store.requireSpace(store.newest().length());
     if (!instance.exists()) {
@@ -112,23 +91,37 @@ public final class Snapshotter {
   }
 
   /**
-   * Advances the second service instance towards {@code sequence}, by at most {@code most} records.
+   * Sets the committed record towards which the second instance advances.
    *
    * @param liveDigest the live digest after that record, or {@link JournalSource#NO_DIGEST}
-   * @param pace {@link #guarded}, or a pacer that is derived from it
-   * @return whether the instance has reached {@code sequence}
-   * @throws ProofFailedException if an instance that started from a snapshot fails or differs
-   * @throws SnapshotDivergenceException if an instance that started empty differs
-   * @throws SnapshotException if the journal ends too early; the next call starts over
-   * @throws io.hotpair.journal.JournalException if the journal cannot be read
    */
-  boolean follow(long sequence, long liveDigest, long most, Pacer pace) {
+  void aimAt(long sequence, long liveDigest) {
+    goal = sequence;
+    goalDigest = liveDigest;
+  }
+
+  /**
+   * Advances the second instance by at most {@code most} records, and returns whether it has
+   * reached its goal.
+   *
+   * @param pace {@link #guarded}, or a pacer that is derived from it
+   * @param onTaken receives the snapshot at the goal, or is null if none must be written
+   * @throws ProofFailedException if an instance that started from this launch's snapshot fails or
+   *     differs
+   * @throws SnapshotDivergenceException if any other instance differs
+   * @throws SnapshotException if the snapshot cannot be taken; the next call starts over
+   */
+  boolean follow(long most, Pacer pace, Consumer<Taken> onTaken) {
     try {
-      advance(sequence, liveDigest, most, pace);
-      if (position() < sequence) {
+      advance(most, pace);
+      if (position() < goal) {
         return false;
       }
+      check(instance.get(), goalDigest);
       proof.onGoalReached(instance.get());
+      if (onTaken != null) {
+        onTaken.accept(write(instance.get()));
+      }
       return true;
     } catch (Throwable e) {
       onFailure(e);
@@ -139,15 +132,11 @@ public final class Snapshotter {
   }
 
   /** No local variable refers to the instance here, because a proof replaces the instance. */
-  private void advance(long sequence, long liveDigest, long most, Pacer pace) {
+  private void advance(long most, Pacer pace) {
     long startNs = System.nanoTime();
-    if (sequence != goal || liveDigest != JournalSource.NO_DIGEST) {
-      goal = sequence;
-      goalDigest = liveDigest;
-    }
     ensureInstance();
     long from = position();
-    long to = from + Math.min(sequence - from, most);
+    long to = from + Math.min(goal - from, most);
     LongSupplier halfway = () -> TrialPoint.between(position(), goal, source.journal(), pace);
     while (true) {
       long trialAt = proof.plan(instance.get(), goal, source.rules(), halfway);
@@ -178,11 +167,10 @@ public final class Snapshotter {
 
   /** Writes the trial snapshot, and replaces the instance with one that has restored the trial. */
   private void runTrial(Pacer pace) {
-    boolean hasRoom = heap.hasRoomForThird();
     // A gauge or a thread may keep the old instance's state in memory. Both nodes would then run
     // out of it, and only a full garbage collection could tell beforehand.
-    if (!hasRoom && !instance.freesItself()) {
-      proof.waive("there is no room for a fresh instance");
+    if (!instance.freesItself() && !heap.hasRoomForThird()) {
+      proof.waive();
       return;
     }
     SnapshotHeader header = instance.get().header(subject.cluster());
@@ -196,50 +184,19 @@ public final class Snapshotter {
         }
         goalDigest = asLive(instance.get().state().digest());
       }
+      proof.onTrialWritten(trial.sequence());
+      origin = trial;
       instance.discard();
-      proof.onTrialWritten();
       createInstance();
-      origin = Origin.ofTrial(trial, hasRoom);
       instance.get().restore(trial, pace);
     } finally {
       store.deleteQuietly(draft);
     }
   }
 
-  /**
-   * Takes a snapshot at the given record, which must be committed.
-   *
-   * @throws SnapshotDivergenceException if the second instance's state differs from the live state
-   * @throws SnapshotException if the snapshot cannot be taken; the next call starts over
-   * @throws io.hotpair.journal.JournalException if the journal cannot be read
-   */
-  public Taken take(long sequence) {
-    return take(sequence, source.digest(sequence));
-  }
-
-  /**
-   * Takes a snapshot using a live digest that the caller saved earlier, because the node may have
-   * discarded that digest by now.
-   *
-   * @param liveDigest the live digest after the record, or {@link JournalSource#NO_DIGEST}
-   */
-  Taken take(long sequence, long liveDigest) {
-    try {
-      advance(sequence, liveDigest, Long.MAX_VALUE, guarded);
-      return write(instance.get());
-    } catch (Throwable e) {
-      onFailure(e);
-      throw e;
-    } finally {
-      instance.release();
-    }
-  }
-
   private Taken write(ShadowState shadow) {
-    check(shadow, goalDigest);
-    if (proof.hasFailed(shadow.serviceVersion())) {
-      throw new SnapshotException(
-          "record " + goal + " still has the service version whose snapshots are faulty");
+    if (!proof.isPassedFor(shadow.state().rules())) {
+      throw new SnapshotException("no proof has passed for the service version of record " + goal);
     }
     long startNs = System.nanoTime();
     source.forceUpTo(shadow.sequence());
@@ -254,16 +211,19 @@ public final class Snapshotter {
   }
 
   private void ensureInstance() {
+    if (instance.get() == null && proof.state() == SnapshotProof.State.TESTING) {
+      throw heap.exhausted(); // nothing else ends an instance unnoticed
+    }
     if (instance.get() == null || position() > goal) {
-      // If a proof was under way, only a lack of heap can have ended its instance.
-      proof.onInstanceLost(instance.get() == null);
+      proof.onInstanceLost(false);
+      origin = null;
       if (instance.exists()) {
         instance.discard();
       }
       createInstance();
       SnapshotFile base = newestBeforeGoal();
       if (base != null) {
-        origin = Origin.ofStored(base, proof.isOwn(base.sequence()));
+        origin = proof.isOwn(base.sequence()) ? base : null;
         instance.get().restore(base, guarded);
       }
     }
@@ -278,7 +238,6 @@ public final class Snapshotter {
   }
 
   private void createInstance() {
-    origin = null;
     heap.onCreating();
     heap.check();
     instance.set(new ShadowState(subject.services().get(), subject.sessionWindow()));
@@ -339,38 +298,26 @@ public final class Snapshotter {
    * @throws ProofFailedException if the failure speaks against the instance's snapshot
    */
   private void onFailure(Throwable cause) {
-    boolean isInRestore = instance.get() != null && instance.get().isRestoring();
-    // A restore that had room and still runs out of memory has typically misread a length. To waive
-    // the proof would let the node prune behind a snapshot that it cannot restore.
-    if (!(isInRestore && origin.hadRoom())) {
-      heap.onFailure(cause);
-    }
-    boolean isFaultOfSnapshot = isFaultOfSnapshot(cause);
+    heap.onFailure(cause);
+    boolean lackedMemory = heap.wasExhausted();
+    // A shutdown or a disk error says nothing about the service.
+    boolean isOfService =
+        !lackedMemory
+            && !Thread.currentThread().isInterrupted()
+            && instance.get() != null
+            && instance.get().isFailureOfService(cause);
     try {
       forget(); // Free the memory before anything is logged.
     } catch (OutOfMemoryError e) {
       // Only measuring the heap has failed. The proof must still get its verdict.
     }
-    if (isFaultOfSnapshot && origin.isOwn()) {
-      proof.onOwnSnapshotFaulty(origin.serviceVersion());
-    } else if (isFaultOfSnapshot) {
-      proof.stopPruning("a snapshot from another launch or node is suspect");
+    // A restore that misreads a length looks like a lack of memory (S6).
+    if (origin != null
+        && (isOfService || (lackedMemory && proof.state() == SnapshotProof.State.TESTING))) {
+      proof.fail(origin, lackedMemory);
+      throw new ProofFailedException(origin.sequence(), lackedMemory, cause);
     }
-    proof.onInstanceLost(heap.wasExhausted());
-    if (isFaultOfSnapshot) {
-      throw new ProofFailedException(origin.sequence(), isInRestore && !origin.isOwn(), cause);
-    }
-  }
-
-  /** A lack of memory, a shutdown and a disk error say nothing about the snapshot. */
-  private boolean isFaultOfSnapshot(Throwable cause) {
-    if (origin == null || instance.get() == null) {
-      return false;
-    }
-    if (heap.wasExhausted() || Thread.currentThread().isInterrupted()) {
-      return false;
-    }
-    return cause instanceof SnapshotDivergenceException || instance.get().isFailureOfService(cause);
+    proof.onInstanceLost(isOfService);
   }
 
   /** See {@link SnapshotInstance#keepAlive}. */

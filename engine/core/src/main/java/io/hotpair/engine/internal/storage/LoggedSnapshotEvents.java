@@ -45,10 +45,8 @@ record LoggedSnapshotEvents(AdapterLog log, StorageHealth health) implements Sna
 
   @Override
   public void onProofTransition(
-      SnapshotProof.State from,
-      SnapshotProof.State to,
-      SnapshotProof.Pruning pruning,
-      String reason) {
+      SnapshotProof.State from, SnapshotProof.State to, boolean hasFailed, String reason) {
+    String unproven = hasFailed ? "STOPPED" : "UNDECIDED";
     log.event(
         "snapshotProofState",
         "from",
@@ -56,7 +54,7 @@ record LoggedSnapshotEvents(AdapterLog log, StorageHealth health) implements Sna
         "to",
         to.name(),
         "pruning",
-        pruning.name(),
+        to.isPassed() ? "ALLOWED" : unproven,
         "reason",
         reason);
   }
@@ -68,8 +66,8 @@ record LoggedSnapshotEvents(AdapterLog log, StorageHealth health) implements Sna
   }
 
   @Override
-  public void onProofPostponed(ProofFailedException cause) {
-    log.event("snapshotProofPostponed", "message", cause.getMessage());
+  public void onProofPostponed(String why) {
+    log.event("snapshotProofPostponed", "message", why);
   }
 
   @Override
@@ -84,7 +82,7 @@ record LoggedSnapshotEvents(AdapterLog log, StorageHealth health) implements Sna
     } else {
       log.event("snapshotFailed", "sequence", sequence, "message", failure.getMessage());
     }
-    health.onProofFailed(failure.getMessage(), isPruned);
+    health.onProofFailed(failure.getMessage(), failure.lackedMemory, isPruned);
   }
 
   @Override
@@ -97,11 +95,11 @@ record LoggedSnapshotEvents(AdapterLog log, StorageHealth health) implements Sna
     log.event(
         "divergence",
         "sequence",
-        divergence.sequence(),
+        divergence.sequence,
         "ownDigest",
-        Long.toHexString(divergence.liveDigest()),
+        Long.toHexString(divergence.liveDigest),
         "replayedDigest",
-        Long.toHexString(divergence.replayedDigest()),
+        Long.toHexString(divergence.replayedDigest),
         "message",
         message);
   }

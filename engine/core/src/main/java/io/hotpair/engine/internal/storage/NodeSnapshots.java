@@ -164,7 +164,7 @@ public final class NodeSnapshots implements AutoCloseable {
             subject,
             pacer,
             heap,
-            new SnapshotProof(events, clock));
+            new SnapshotProof(store, events, clock));
     keeper =
         new SnapshotManager(
             snapshotter,

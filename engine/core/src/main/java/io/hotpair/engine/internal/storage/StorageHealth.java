@@ -72,6 +72,7 @@ final class StorageHealth {
   }
 
   void onProven() {
+    log.notices().clear(ProcessState.FAILED_PROOF_NOTICE);
     log.notices().clear(UNPROVEN_NOTICE);
   }
 
@@ -96,7 +97,11 @@ final class StorageHealth {
                 + " snapshot succeeds. Fix the cause, then run 'hotpair snapshot' on this host.");
   }
 
-  void onProofFailed(String why, boolean isPruned) {
+  void onProofFailed(String why, boolean lackedMemory, boolean isPruned) {
+    String fix =
+        lackedMemory
+            ? "Check that readSnapshot reads its lengths and counts correctly. If it does, give the JVM 4 times the size of the state, plus the heap in use at launch. "
+            : "Make writeSnapshot and readSnapshot cover the whole state, and check that the service is deterministic ('hotpair check'). ";
     String remedy =
         isPruned
             ? "Restart only the standby with the fixed build. If it diverges, do NOT restart the"
@@ -113,8 +118,8 @@ final class StorageHealth {
             "The service's snapshots do not restore its state: "
                 + why
                 + ". The node keeps serving, but no longer prunes its journal, so its disk WILL"
-                + " FILL. Make writeSnapshot and readSnapshot cover the whole state, and check"
-                + " that the service is deterministic ('hotpair check'). "
+                + " FILL. "
+                + fix
                 + remedy);
   }
 

@@ -70,7 +70,7 @@ public final class PeerFrame {
           .skipCount(reply.skips().count())
           .skipIndex(reply.skips().index())
           .skipEpoch(reply.skips().epoch())
-          .skipSequence(reply.skips().sequence())
+          .skipSequence(SkipField.encode(reply.skips().sequence(), reply.skips().call()))
           .applied(reply.skips().applied())
           .baselineSequence(reply.skips().baselineSequence())
           .baselineDigest(reply.skips().baselineDigest())
@@ -181,7 +181,8 @@ public final class PeerFrame {
                 frame.skipCount(),
                 frame.skipIndex(),
                 frame.skipEpoch(),
-                frame.skipSequence(),
+                SkipField.sequence(frame.skipSequence()),
+                SkipField.call(frame.skipSequence()),
                 frame.applied(),
                 frame.baselineSequence(),
                 frame.baselineDigest()));

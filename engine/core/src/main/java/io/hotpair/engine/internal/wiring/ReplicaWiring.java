@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.wiring;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.adapter.AdapterLog;
 import io.hotpair.engine.internal.adapter.AdapterSettings;
 import io.hotpair.engine.internal.adapter.HeartbeatSender;
@@ -138,7 +139,10 @@ public final class ReplicaWiring {
             : new GuardedClock(plan.application().clock(), new IsolatedFaults(log));
     directory = new NodeDirectory(settings.directory, journal);
     // No link reads from an observer, so an observer retains no outputs for links.
-    holds = settings.isObserver ? LinkHolds.NONE : new LinkHolds(plan.application().feeding());
+    holds =
+        settings.isObserver
+            ? LinkHolds.NONE
+            : new LinkHolds(plan.application().feeding(), this::onUndeclaredLink);
     outputPorts = NodeOutputs.ports(files, holds, driver::wake);
     node = opened(newNode(roles));
   }
@@ -171,6 +175,14 @@ public final class ReplicaWiring {
   public NamedIngress ingress(SessionName name, InProcessAnswers answers) {
     return node.inProcess()
         .openNamed(newSessionId(), name, new GuardedAnswers(answers, log), driver::wake);
+  }
+
+  private void onUndeclaredLink(String stream) {
+    NoticeCode code = NoticeCode.LINK_UNDECLARED;
+    String state =
+        "A link reads the stream '" + stream + "', but this node's configuration lacks it. ";
+    log.notices()
+        .raise(code, "undeclaredLink." + stream, state + code.impact() + " " + code.action());
   }
 
   private static long newSessionId() {

@@ -74,7 +74,13 @@ public enum RulesFeature {
    * #SENDERS_ARE_KNOWN}. Journals that step to that version itself must replay as they were
    * answered.
    */
-  EARLIER_NAMES_ARE_REPORTED(9);
+  EARLIER_NAMES_ARE_REPORTED(9),
+
+  /** The first rules version that calls onSkipped, and can skip any call of a record (S7). */
+  SKIPS_ARE_REPORTED(10),
+
+  /** The first rules version in which a session keeps the window with which it has opened. */
+  SESSIONS_KEEP_THEIR_WINDOW(10);
 
   private final int since;
 

@@ -122,7 +122,6 @@ public final class Node implements AutoCloseable {
             egress.notifier(),
             settings,
             ports);
-    links = new LinkFeeds(ring, protocol, ports, this::applied);
     relayInbox =
         new RelayInbox(ring, protocol, ingress, sharedRole, settings.sessionTimeoutNs(), ports);
 
@@ -133,7 +132,15 @@ public final class Node implements AutoCloseable {
     egress.sessions(state.sessions());
     applyStage = new ApplyStage(ring, state, egress, sharedRole, settings, ports);
     pipeline = new Pipeline(ring, protocol, applyStage, applicable, settings, ports);
-    timers = new TimerFeed(producers.forTimers(), ring::backlog, state, sharedRole, ports.clocks());
+    timers =
+        new TimerFeed(
+            producers.forTimers(),
+            ring.clientSlots(),
+            applyStage::backlog,
+            state.timers(),
+            sharedRole,
+            ports.clocks());
+    links = new LinkFeeds(ring, protocol, ports, this::applied, timers::inFlight);
     DigestComparison comparison =
         new DigestComparison(applyStage.digests(), protocol, ports.events());
 
@@ -295,13 +302,17 @@ public final class Node implements AutoCloseable {
 
   /** Runs one duty cycle of the apply thread. */
   public int apply() {
-    int work = applyStage.poll();
-    if (applyStage.isStateAvailable()) {
+    int work = applyStage.applyTurn();
+    boolean isAvailable = applyStage.isStateAvailable();
+    // Expired timers must be queued before the clients see the free slots (L6).
+    work += isAvailable ? timers.poll(applied(), applyStage.timestampNs()) : 0;
+    applyStage.freeSlots();
+    if (isAvailable) {
       long nowNs = ports.clocks().monotonic().nanoTime();
       applyStage.digestIfQuiet(nowNs);
       applyStage.digestIfRequested();
       relayInbox.report(replicated());
-      work += egress.poll(nowNs) + timers.poll(applied(), applyStage.timestampNs());
+      work += egress.poll(nowNs);
     }
     return work;
   }

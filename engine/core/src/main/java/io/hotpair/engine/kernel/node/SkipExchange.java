@@ -57,6 +57,7 @@ final class SkipExchange {
         index,
         skip.epoch(),
         skip.sequence(),
+        skip.call(),
         applyStage.applied(),
         baseline.sequence(),
         baseline.digest());
@@ -92,7 +93,7 @@ final class SkipExchange {
       received.clear();
     }
     if (row.index() == received.size() && row.index() < row.count()) {
-      received.add(new Skip(row.epoch(), row.sequence()));
+      received.add(new Skip(row.epoch(), row.sequence(), row.call()));
     }
     return received.size() == row.count() && adopt(new SkipTable(received), reply);
   }

@@ -34,6 +34,7 @@ public final class LinkHold {
 
   private final String name;
   private final String stream;
+  private final long firstFollowerId;
   private final Deque<Sample> samples = new ArrayDeque<>();
   private Sample released = Sample.START;
   private boolean isConfirming;
@@ -51,7 +52,8 @@ public final class LinkHold {
   private volatile long lag;
   private volatile long heldOutputs;
 
-  LinkHold(String name, String stream) {
+  LinkHold(String name, String stream, long firstFollowerId) {
+    this.firstFollowerId = firstFollowerId;
     this.name = name;
     this.stream = stream;
   }
@@ -155,6 +157,7 @@ public final class LinkHold {
         && samples.getFirst().epoch() <= epoch) {
       released = samples.removeFirst();
     }
+    assert released.position() + 1 >= heldFrom : "only holdEverything lowers a hold";
     reached = number;
     heldFrom = released.position() + 1;
   }
@@ -175,6 +178,11 @@ public final class LinkHold {
   /** Returns the link's name, as {@link LinkHolds#nameOf} forms it. Thread-safe. */
   public String name() {
     return name;
+  }
+
+  /** Returns the lowest of the subscriber ids that the link uses. */
+  long firstFollowerId() {
+    return firstFollowerId;
   }
 
   long heldFrom() {

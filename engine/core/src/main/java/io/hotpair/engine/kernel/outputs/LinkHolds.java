@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /**
  * Keeps retention from deleting the outputs that links still need (O9, K2). Used on the apply
@@ -26,23 +29,42 @@ public final class LinkHolds {
   private static final long RANDOM_MASK = (1L << RANDOM_BITS) - 1;
   private static final long MEASURE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  private final List<LinkHold> links;
+  private static final int MAX_UNDECLARED = 64;
+
+  private final int maxLinks;
+  private final Consumer<String> onUndeclared;
   private final Queue<Arrived> arrived = new ConcurrentLinkedQueue<>();
+  private volatile List<LinkHold> links;
   private long measuredNs;
 
-  private record Arrived(LinkHold link, LinkConfirmation confirmation) {}
+  private record Arrived(long followerId, LinkConfirmation confirmation) {}
+
+  /** Creates a tracker that ignores all other links. {@link #nameOf} forms the names. */
+  public LinkHolds(List<String> names) {
+    this(names, 0, stream -> {});
+  }
 
   /**
-   * Creates a tracker for the links that read this component's streams.
+   * Creates a tracker that also holds outputs for any other link, from its first confirmation until
+   * this process ends.
    *
-   * @param names the names of the links, as returned by {@link #nameOf}.
+   * @param onUndeclared receives the stream of each such link.
    */
-  public LinkHolds(List<String> names) {
+  public LinkHolds(List<String> names, Consumer<String> onUndeclared) {
+    this(names, MAX_UNDECLARED, onUndeclared);
+  }
+
+  private LinkHolds(List<String> names, int maxUndeclared, Consumer<String> onUndeclared) {
     links =
         names.stream()
             .distinct()
-            .map(name -> new LinkHold(name, name.substring(0, name.indexOf(ARROW))))
+            .map(
+                name ->
+                    new LinkHold(
+                        name, name.substring(0, name.indexOf(ARROW)), newFollowerId(name, 0)))
             .toList();
+    maxLinks = links.size() + maxUndeclared;
+    this.onUndeclared = onUndeclared;
   }
 
   /**
@@ -79,7 +101,7 @@ public final class LinkHolds {
   /** Returns the link that uses a subscriber id, or null for any other subscriber. */
   private LinkHold find(long followerId) {
     for (int i = 0; i < links.size(); i++) {
-      if (newFollowerId(links.get(i).name(), 0) == (followerId & ~RANDOM_MASK)) {
+      if (links.get(i).firstFollowerId() == (followerId & ~RANDOM_MASK)) {
         return links.get(i);
       }
     }
@@ -95,26 +117,47 @@ public final class LinkHolds {
 
   /** Queues a confirmation. Thread-safe. */
   void onConfirmation(long followerId, LinkConfirmation confirmation) {
-    LinkHold link = find(followerId);
-    if (link != null) {
-      arrived.add(new Arrived(link, confirmation));
+    if (maxLinks > 0) {
+      arrived.add(new Arrived(followerId, confirmation));
     }
   }
 
-  /** Handles the queued confirmations. The log must have all outputs of the streams. */
-  void poll(OutputStreams streams, OutputLog log, LaggingFeeds background, long nowNs) {
-    if (links.isEmpty()) {
-      return;
-    }
+  /**
+   * Handles the queued confirmations. The log must have all outputs of the streams.
+   *
+   * @param streamOf returns the stream that a subscriber reads, or an empty string if it is
+   *     unknown.
+   */
+  void poll(
+      OutputStreams streams,
+      OutputLog log,
+      LaggingFeeds background,
+      LongFunction<String> streamOf,
+      long nowNs) {
     for (Arrived next = arrived.poll(); next != null; next = arrived.poll()) {
-      next.link().onConfirmation(next.confirmation(), streams, nowNs);
+      if (find(next.followerId()) == null) {
+        adopt(next.followerId(), streamOf.apply(next.followerId()));
+      }
+      LinkHold link = find(next.followerId());
+      if (link != null) {
+        link.onConfirmation(next.confirmation(), streams, nowNs);
+      }
     }
-    if (Math.abs(nowNs - measuredNs) >= MEASURE_INTERVAL_NS) {
+    if (!links.isEmpty() && Math.abs(nowNs - measuredNs) >= MEASURE_INTERVAL_NS) {
       measuredNs = nowNs;
       for (int i = 0; i < links.size(); i++) {
         links.get(i).locateConfirmed(streams, log, background, nowNs);
         links.get(i).measure(streams, log.first());
       }
+    }
+  }
+
+  /** Only a link confirms outputs, and it needs the cluster's key for that. */
+  private void adopt(long followerId, String stream) {
+    if (!stream.isEmpty() && links.size() < maxLinks) {
+      LinkHold found = new LinkHold(nameOf(stream, "?"), stream, followerId & ~RANDOM_MASK);
+      links = Stream.concat(links.stream(), Stream.of(found)).toList();
+      onUndeclared.accept(stream);
     }
   }
 

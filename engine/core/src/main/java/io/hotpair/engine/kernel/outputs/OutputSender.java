@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
@@ -67,6 +68,7 @@ public final class OutputSender {
   private final Queue<FollowRequest> requests = new ConcurrentLinkedQueue<>();
   private final List<Subscriber> subscribers = new ArrayList<>();
   private final Long2ObjectHashMap<Subscriber> byId = new Long2ObjectHashMap<>();
+  private final LongFunction<String> streamNames = this::streamNameOf;
   private final SubscriberQueue queue = new SubscriberQueue();
   private final RecentOutputs recent = new RecentOutputs();
   private final AtomicLong said = new AtomicLong();
@@ -171,7 +173,7 @@ public final class OutputSender {
     lack = clientRefusalReason;
     if (log != null) {
       log.flush(); // an output is logged before it is sent (O4)
-      holds.poll(streams, log, late, nowNs);
+      holds.poll(streams, log, late, streamNames, nowNs);
     }
     for (FollowRequest request = requests.poll(); request != null; request = requests.poll()) {
       if (isAnswering) {
@@ -317,6 +319,11 @@ public final class OutputSender {
     if (!subscriber.isLagging() && !subscriber.feed.isStopped()) {
       handOver(subscriber);
     }
+  }
+
+  private String streamNameOf(long followerId) {
+    Subscriber subscriber = byId.get(followerId);
+    return subscriber == null || subscriber.refusal != null ? "" : subscriber.latest.streamName();
   }
 
   private long streamOf(FollowRequest request) {

@@ -50,6 +50,18 @@ public final class OperationChecksums {
     return new OperationChecksums(Math.min(window, MAX_REPLICATED));
   }
 
+  /** Returns a name's table for another window, with the latest checksums. */
+  OperationChecksums withWindow(int window) {
+    OperationChecksums copy = ofName(window);
+    if (copy.capacity == capacity) {
+      return this;
+    }
+    for (long kept = first; kept < end; kept++) {
+      copy.add(kept, get(kept));
+    }
+    return copy;
+  }
+
   /** Adds the latest operation. If it does not follow the previous one, the table starts over. */
   public void add(long clientSequence, long checksum) {
     if (clientSequence != end) {

@@ -25,7 +25,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  */
 public final class ReplicatedState implements ServiceContext {
   /** The highest version of Hotpair's rules that this build can apply. */
-  public static final int RULES = 9;
+  public static final int RULES = 10;
 
   private final ReplicatedService service;
   private final ServiceCalls calls;
@@ -41,7 +41,6 @@ public final class ReplicatedState implements ServiceContext {
   private final OperationChecksums.Calculator checksum = new OperationChecksums.Calculator();
   private final ReplyBudget replies;
   private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
-  private Supplier<SkipTable> skips = () -> SkipTable.NONE;
   private boolean areBuffersClean;
   private OutputStreams outputs;
   private volatile RuleVersions rules = RuleVersions.FIRST;
@@ -50,8 +49,8 @@ public final class ReplicatedState implements ServiceContext {
   /**
    * Creates an empty state and starts the service.
    *
-   * @param window the maximum number of unanswered operations per session. It must be a power of
-   *     two, and the same on all nodes.
+   * @param window the window of the sessions whose records state none. It must be a power of two,
+   *     and the same on all nodes.
    */
   public ReplicatedState(ReplicatedService service, AnswerOutput output, int window) {
     this(service, output, window, ReplyBudget.MAX_BYTES);
@@ -62,7 +61,7 @@ public final class ReplicatedState implements ServiceContext {
     calls = new ServiceCalls(service, hostFailure);
     this.output = output;
     this.window = window;
-    names = new SessionNames(output, window);
+    names = new SessionNames(output);
     senders = new ServiceSessions(sessions, calls, output);
     replies = new ReplyBudget(sessions.values(), names, replyBytes);
     service.onStart(this);
@@ -84,11 +83,9 @@ public final class ReplicatedState implements ServiceContext {
     calls.watchReads(listener);
   }
 
-  /**
-   * Sets the source of the operations that {@link #apply} skips. It is called for each operation.
-   */
+  /** Sets the source of the calls that {@link #apply} skips. It is asked before each call. */
   public void skipping(Supplier<SkipTable> source) {
-    skips = source;
+    calls.skipping(source);
   }
 
   /**
@@ -98,13 +95,7 @@ public final class ReplicatedState implements ServiceContext {
   public void apply(RecordKind kind, long epoch, Operation record) {
     at(epoch, record.sequence(), record.timestampNs());
     switch (kind) {
-      case OPERATION -> {
-        if (skips.get().contains(epoch, record.sequence())) {
-          leaveOut(record);
-        } else {
-          onOperation(record);
-        }
-      }
+      case OPERATION -> onOperation(record);
       case SESSION_OPEN -> {
         sessionOpened.wrap(
             record.buffer(),
@@ -113,7 +104,8 @@ public final class ReplicatedState implements ServiceContext {
             SessionOpenedDecoder.SCHEMA_VERSION);
         int streamId = sessionOpened.responseStreamId();
         String channel = sessionOpened.responseChannel();
-        onSessionOpen(record.sessionId(), streamId, channel, record.timestampNs());
+        int stated = WindowField.ofOpening(record.buffer(), record.offset(), record.length());
+        open(record.sessionId(), streamId, channel, stated, record.timestampNs());
       }
       case SESSION_CLOSE ->
           onSessionClose(
@@ -135,6 +127,7 @@ public final class ReplicatedState implements ServiceContext {
    * applies the record.
    */
   public void at(long epoch, long sequence, long timestampNs) {
+    calls.at(epoch, sequence);
     if (outputs != null) {
       outputs.at(epoch, sequence, timestampNs);
       cleanOutputBuffer();
@@ -157,9 +150,8 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   /**
-   * Records an empty answer for an operation without passing the operation to the service. Use this
-   * to skip an operation that makes the service throw. Every node must skip the same operation, or
-   * the nodes diverge.
+   * Records an empty answer for an operation without calling the service, as the releases did that
+   * stored a skip only as a snapshot.
    */
   public void leaveOut(Operation operation) {
     Session session = toApply(operation);
@@ -235,17 +227,27 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   /**
-   * Returns the sequence of the operation on which the service threw, or 0 if there is none. A
-   * failure of this node's disk or memory does not count. After an exception, the state may be
+   * Returns the sequence of the record on which the service threw, or 0 if there is none. A failure
+   * of this node's disk or memory does not count. After an exception, the state may be
    * inconsistent.
    */
   public long failedAt() {
     return calls.failedAt();
   }
 
-  /** Describes who sent the operation at {@link #failedAt}. */
+  /** Describes the session or the timer whose callback threw at {@link #failedAt}. */
   public String failedSender() {
-    return sessions.get(calls.lastSenderId()).sender();
+    return calls.failedSender(senders);
+  }
+
+  /** Returns the name of the callback that threw at {@link #failedAt}. */
+  public String failedCallback() {
+    return calls.failedCallback();
+  }
+
+  /** Returns the number of the call that threw at {@link #failedAt}, for a {@link SkipTable}. */
+  public int failedCall() {
+    return calls.lastCall();
   }
 
   /**
@@ -259,9 +261,14 @@ public final class ReplicatedState implements ServiceContext {
   /** Opens a session. An existing session is left unchanged. */
   public void onSessionOpen(
       long sessionId, int responseStreamId, String responseChannel, long timestampNs) {
+    open(sessionId, responseStreamId, responseChannel, WindowField.ABSENT, timestampNs);
+  }
+
+  private void open(long sessionId, int streamId, String channel, int stated, long timestampNs) {
     Session session = sessions.get(sessionId);
     if (session == null) {
-      session = new Session(sessionId, responseStreamId, responseChannel, window);
+      session =
+          new Session(sessionId, streamId, channel, stated == WindowField.ABSENT ? window : stated);
       sessions.put(sessionId, session);
       replies.onCachesChanged();
       calls.onSessionOpen(sessionId, timestampNs);
@@ -328,6 +335,13 @@ public final class ReplicatedState implements ServiceContext {
 
   private void onRulesRecord(Operation record) {
     boolean wereSendersKnown = RulesFeature.SENDERS_ARE_KNOWN.isIn(rules);
+    int stated = WindowField.of(record.clientSequence());
+    if (stated != WindowField.ABSENT && !RulesFeature.SESSIONS_KEEP_THEIR_WINDOW.isIn(rules)) {
+      // The records of the sessions that are already open state no window.
+      sessions.values().forEach(session -> session.window(stated));
+      names.entries().forEach(entry -> entry.session().window(stated));
+      replies.onCachesChanged();
+    }
     onRules(RulesRecord.next(record.buffer(), record.offset()));
     if (!wereSendersKnown && RulesFeature.EARLIER_NAMES_ARE_REPORTED.isIn(rules)) {
       // Under the former rules, the buffer of a restored node differs from a running node's.
@@ -355,6 +369,7 @@ public final class ReplicatedState implements ServiceContext {
     }
     rules = next;
     areBuffersClean = RulesFeature.BUFFERS_ARE_CLEAN.isIn(next);
+    calls.reportSkips(RulesFeature.SKIPS_ARE_REPORTED.isIn(next));
     senders.enable(RulesFeature.SENDERS_ARE_KNOWN.isIn(next));
     names.keepFormerNames(RulesFeature.SENDERS_ARE_KNOWN.isIn(next));
     digest.onRules(next.hotpair());
@@ -427,7 +442,7 @@ public final class ReplicatedState implements ServiceContext {
       outputs.clear();
     }
     StateSnapshotReader reader =
-        new StateSnapshotReader(sessions, names, timers, digest, closed, outputs);
+        new StateSnapshotReader(sessions, names, timers, digest, closed, outputs, window);
     onRules(reader.read(snapshot));
     calls.readSnapshot(snapshot);
   }

@@ -85,6 +85,23 @@ public final class ReplyCache {
     pages = new Page[Math.max(1, window >> PAGE_SHIFT)];
   }
 
+  /**
+   * Returns a cache for another window, with the latest answers. This one must not be used again.
+   */
+  ReplyCache withWindow(int other) {
+    if (other == window) {
+      return this;
+    }
+    ReplyCache copy = new ReplyCache(other);
+    AnswerBuffers buffers = new AnswerBuffers();
+    for (long kept : keptSorted()) {
+      if (kept > newest - other) {
+        copy.keep(kept, sequence(kept), buffer(kept), length(kept), isRefusal(kept), buffers);
+      }
+    }
+    return copy;
+  }
+
   private int pageOf(long clientSequence) {
     return (int) (clientSequence >> PAGE_SHIFT) & (pages.length - 1);
   }

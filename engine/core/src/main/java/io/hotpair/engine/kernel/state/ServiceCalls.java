@@ -3,26 +3,22 @@ package io.hotpair.engine.kernel.state;
 import io.hotpair.engine.service.CloseReason;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.service.SkippedEvent;
+import io.hotpair.engine.service.SkippedEvent.Kind;
 import io.hotpair.engine.service.SnapshotInput;
+import io.hotpair.journal.record.SkipTable;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 
 /**
  * Calls the service for a {@link ReplicatedState}. It gives the service clean buffers (S1), turns a
- * failure of this node into an exception even if the service catches it (S2), and remembers whether
- * a callback has left the state in doubt. Not thread-safe.
+ * failure of this node into an exception even if the service catches it (S2), leaves out the calls
+ * that an operator has skipped (S7), and remembers whether a callback has left the state in doubt.
+ * Not thread-safe.
  */
 final class ServiceCalls {
-  /** The callbacks that may change the state, besides an operation. */
-  private enum Callback {
-    SESSION_OPEN,
-    SESSION_NAMED,
-    SESSION_CLOSE,
-    TIMER,
-    RULES_VERSION
-  }
-
   private final ReplicatedService service;
   private final HostFailure hostFailure;
   private final ServiceInput input = new ServiceInput();
@@ -30,14 +26,21 @@ final class ServiceCalls {
   private final AtomicLong restoredFrames = new AtomicLong();
   private Consumer<String> onInvalidLength = mistake -> {};
 
-  /** The operation that the service is applying. It stays set if the service throws anything. */
-  private long failedAt;
+  private Supplier<SkipTable> skips = () -> SkipTable.NONE;
+  private boolean areSkipsReported;
 
-  private long lastSenderId;
+  // The current record, and the number of calls that it has caused, including skipped ones.
+  private long epoch;
+  private long sequence;
+  private int callCount;
 
-  /** Whether another callback that may change the state is running, or has thrown. */
-  private boolean isRunning;
+  /** The event whose callback is running, or null. It stays set if the service throws anything. */
+  private Kind running;
 
+  /** The session or timer of the latest event. */
+  private long eventId;
+
+  private boolean isReportingSkip;
   private boolean isChangingVersion;
 
   ServiceCalls(ReplicatedService service, HostFailure hostFailure) {
@@ -54,6 +57,40 @@ final class ServiceCalls {
     input.watch(listener);
   }
 
+  void skipping(Supplier<SkipTable> source) {
+    skips = source;
+  }
+
+  void reportSkips(boolean value) {
+    areSkipsReported = value;
+  }
+
+  /** Begins the calls for a record. */
+  void at(long recordEpoch, long recordSequence) {
+    epoch = recordEpoch;
+    sequence = recordSequence;
+    callCount = 0;
+  }
+
+  /** Counts the record's next call, and returns whether it must be left out. */
+  private boolean isNextSkipped() {
+    return skips.get().contains(epoch, sequence, callCount++);
+  }
+
+  private void reportSkip(Kind kind, long timestampNs, Operation operation) {
+    if (areSkipsReported && !isNextSkipped()) {
+      running = kind;
+      isReportingSkip = true;
+      try {
+        service.onSkipped(new SkippedEvent(kind, eventId, timestampNs, operation));
+      } finally {
+        hostFailure.rethrow();
+      }
+      running = null;
+      isReportingSkip = false;
+    }
+  }
+
   /**
    * Applies an operation, and returns the length of its {@link #answer}. The length is negative if
    * the service has returned an impossible one.
@@ -64,8 +101,13 @@ final class ServiceCalls {
       seen = input.of(operation);
       answer.reset();
     }
-    failedAt = operation.sequence();
-    lastSenderId = operation.sessionId();
+    sequence = operation.sequence();
+    eventId = operation.sessionId();
+    if (isNextSkipped()) {
+      reportSkip(Kind.OPERATION, operation.timestampNs(), seen);
+      return 0;
+    }
+    running = Kind.OPERATION;
     int length;
     try {
       length = service.onOperation(seen, answer);
@@ -76,7 +118,7 @@ final class ServiceCalls {
       hostFailure.rethrow();
     }
     int accepted = answer.acceptLength(length) ? length : reportInvalid(operation, length);
-    failedAt = 0;
+    running = null;
     return accepted;
   }
 
@@ -104,36 +146,45 @@ final class ServiceCalls {
   }
 
   void onSessionOpen(long sessionId, long timestampNs) {
-    run(Callback.SESSION_OPEN, sessionId, timestampNs, null, null);
+    run(Kind.SESSION_OPEN, sessionId, timestampNs, null, null);
   }
 
   void onSessionClose(long sessionId, long timestampNs) {
-    run(Callback.SESSION_CLOSE, sessionId, timestampNs, null, null);
+    run(Kind.SESSION_CLOSE, sessionId, timestampNs, null, null);
   }
 
   void onSessionClose(long sessionId, long timestampNs, CloseReason reason) {
-    run(Callback.SESSION_CLOSE, sessionId, timestampNs, null, reason);
+    run(Kind.SESSION_CLOSE, sessionId, timestampNs, null, reason);
   }
 
   void onSessionNamed(long sessionId, String name, long timestampNs) {
-    run(Callback.SESSION_NAMED, sessionId, timestampNs, name, null);
+    run(Kind.SESSION_NAMED, sessionId, timestampNs, name, null);
   }
 
   void onRulesVersion(int version) {
     isChangingVersion = true;
-    run(Callback.RULES_VERSION, version, 0, null, null);
+    try {
+      service.onRulesVersion(version);
+    } finally {
+      hostFailure.rethrow();
+    }
     isChangingVersion = false;
   }
 
   void onTimer(long correlationId, long timestampNs) {
-    run(Callback.TIMER, correlationId, timestampNs, null, null);
+    run(Kind.TIMER, correlationId, timestampNs, null, null);
   }
 
   /** Takes no lambda, because linking one stalls the first session for milliseconds. */
-  private void run(Callback callback, long id, long timestampNs, String name, CloseReason reason) {
-    isRunning = true;
+  private void run(Kind kind, long id, long timestampNs, String name, CloseReason reason) {
+    eventId = id;
+    if (isNextSkipped()) {
+      reportSkip(kind, timestampNs, null);
+      return;
+    }
+    running = kind;
     try {
-      switch (callback) {
+      switch (kind) {
         case SESSION_OPEN -> service.onSessionOpen(id, timestampNs);
         case SESSION_NAMED -> service.onSessionNamed(id, name, timestampNs);
         case SESSION_CLOSE -> {
@@ -144,12 +195,12 @@ final class ServiceCalls {
           }
         }
         case TIMER -> service.onTimer(id, timestampNs);
-        case RULES_VERSION -> service.onRulesVersion((int) id);
+        case OPERATION -> throw new IllegalArgumentException("an operation needs an answer");
       }
     } finally {
       hostFailure.rethrow();
     }
-    isRunning = false;
+    running = null;
   }
 
   void readSnapshot(SnapshotInput snapshot) {
@@ -167,20 +218,42 @@ final class ServiceCalls {
   }
 
   long failedAt() {
-    return hostFailure.hasOccurred() ? 0 : failedAt;
+    return hostFailure.hasOccurred() || running == null ? 0 : sequence;
   }
 
-  /** Returns the session of the last operation that the service was given. */
-  long lastSenderId() {
-    return lastSenderId;
+  /** Returns the number of the latest call within its record. */
+  int lastCall() {
+    return callCount - 1;
+  }
+
+  /** Returns the name of the callback that has thrown. */
+  String failedCallback() {
+    return isReportingSkip
+        ? "onSkipped"
+        : switch (running) {
+          case OPERATION -> "onOperation";
+          case TIMER -> "onTimer";
+          case SESSION_OPEN -> "onSessionOpen";
+          case SESSION_NAMED -> "onSessionNamed";
+          case SESSION_CLOSE -> "onSessionClose";
+        };
+  }
+
+  /** Describes the timer or the session whose callback has thrown. */
+  String failedSender(ServiceSessions sessions) {
+    if (running == Kind.TIMER) {
+      return "timer " + eventId;
+    }
+    Session session = sessions.find(eventId);
+    return session == null ? "session " + eventId : session.sender();
   }
 
   /** A change of the version does not count, because it also precedes every restore. */
   boolean isApplyingRecord() {
-    return isInDoubt() && !isChangingVersion;
+    return running != null;
   }
 
   boolean isInDoubt() {
-    return failedAt != 0 || isRunning;
+    return running != null || isChangingVersion;
   }
 }

@@ -13,6 +13,7 @@ public final class Session {
   private final String responseChannel;
   private final String clientKey;
   private String name = "";
+  private int window;
   private ReplyCache replies;
 
   /** The checksums of the name's operations, or null unless the session has its name. */
@@ -48,7 +49,20 @@ public final class Session {
     this.responseChannel = responseChannel;
     int keyAt = responseChannel.lastIndexOf(KEY_PARAMETER);
     clientKey = keyAt < 0 ? "" : responseChannel.substring(keyAt + KEY_PARAMETER.length());
+    this.window = window;
     replies = new ReplyCache(isRemote() ? window : 1);
+  }
+
+  /** Returns how many unanswered operations the client may have. As many answers are cached. */
+  public int window() {
+    return window;
+  }
+
+  /** Changes the window, and keeps the cached answers and checksums that still fit. */
+  void window(int value) {
+    window = value;
+    replies = cachesReplies() ? replies.withWindow(value) : replies;
+    checksums = checksums == null ? null : checksums.withWindow(value);
   }
 
   /** Records that an operation was applied. */
@@ -66,6 +80,7 @@ public final class Session {
     naming = Naming.NAMED;
     lastClientSequence = lastApplied;
     replies = cached;
+    window(window); // the former holder may have had another window
   }
 
   /**

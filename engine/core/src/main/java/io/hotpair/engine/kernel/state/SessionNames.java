@@ -20,7 +20,7 @@ final class SessionNames {
 
   private final Map<String, Entry> entries = new TreeMap<>();
   private final AnswerOutput output;
-  private final int window;
+
   private long lastGeneration;
   private boolean areFormerNamesKept;
 
@@ -38,9 +38,8 @@ final class SessionNames {
     }
   }
 
-  SessionNames(AnswerOutput output, int window) {
+  SessionNames(AnswerOutput output) {
     this.output = output;
-    this.window = window;
   }
 
   /**
@@ -84,6 +83,7 @@ final class SessionNames {
       return refused(name, whyFull(session.clientKey()));
     }
     if (entry == null) {
+      int window = session.window();
       session.takeName(name, 0, new ReplyCache(window), OperationChecksums.ofName(window));
       // Snapshots of rules version 6 cannot store it.
       session.firstGeneration(Generations.isSequence(generation) ? 0 : generation);
@@ -172,9 +172,5 @@ final class SessionNames {
   void clear() {
     entries.clear();
     lastGeneration = 0;
-  }
-
-  int window() {
-    return window;
   }
 }

@@ -13,6 +13,7 @@ import io.hotpair.engine.kernel.state.sbe.NameStateDecoder;
 import io.hotpair.engine.kernel.state.sbe.OutputStreamsDecoder;
 import io.hotpair.engine.kernel.state.sbe.ReplyStateDecoder;
 import io.hotpair.engine.kernel.state.sbe.SessionStateDecoder;
+import io.hotpair.engine.kernel.state.sbe.SessionWindowDecoder;
 import io.hotpair.engine.kernel.state.sbe.StateEndDecoder;
 import io.hotpair.engine.kernel.state.sbe.TimerStateDecoder;
 import io.hotpair.engine.service.SnapshotInput;
@@ -23,7 +24,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Reads the frames that {@link StateSnapshotWriter} wrote. Not thread-safe. */
 final class StateSnapshotReader {
-  private final int window;
+
   private final Long2ObjectHashMap<Session> sessions;
   private final SessionNames names;
   private final TimerTable timers;
@@ -43,11 +44,16 @@ final class StateSnapshotReader {
   private final LastGenerationDecoder lastGeneration = new LastGenerationDecoder();
   private final NameChecksumsDecoder nameChecksums = new NameChecksumsDecoder();
   private final EndingSessionDecoder endingSession = new EndingSessionDecoder();
+  private final SessionWindowDecoder sessionWindow = new SessionWindowDecoder();
   private final StateEndDecoder stateEnd = new StateEndDecoder();
   private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
   private final AnswerBuffers buffers = new AnswerBuffers();
   private Session session;
   private int repliesLeft;
+
+  /** The window of the next session or name. */
+  private int window;
+
   private RuleVersions rules;
 
   StateSnapshotReader(
@@ -56,8 +62,9 @@ final class StateSnapshotReader {
       TimerTable timers,
       OutputDigest outputs,
       ClosedSessions closed,
-      OutputStreams streams) {
-    window = names.window();
+      OutputStreams streams,
+      int window) {
+    this.window = window;
     this.sessions = sessions;
     this.names = names;
     this.timers = timers;
@@ -91,6 +98,7 @@ final class StateSnapshotReader {
     int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
     switch (template) {
       case SessionStateDecoder.TEMPLATE_ID -> onSession(buffer, body, length);
+      case SessionWindowDecoder.TEMPLATE_ID -> onWindow(buffer, body);
       case ReplyStateDecoder.TEMPLATE_ID -> onReply(buffer, body);
       case NameStateDecoder.TEMPLATE_ID -> onName(buffer, body, length);
       case LostNameDecoder.TEMPLATE_ID -> onLostName(buffer, body);
@@ -104,6 +112,14 @@ final class StateSnapshotReader {
       case OutputStreamsDecoder.TEMPLATE_ID -> onOutputStreams(buffer, body);
       case StateEndDecoder.TEMPLATE_ID -> onEnd(buffer, body);
       default -> throw new IllegalArgumentException("frame of an unknown kind among the sessions");
+    }
+  }
+
+  private void onWindow(DirectBuffer buffer, int body) {
+    sessionWindow.wrap(buffer, body, header.blockLength(), header.version());
+    window = WindowField.of(sessionWindow.window());
+    if (window == WindowField.ABSENT) {
+      throw new IllegalArgumentException("a session window is " + sessionWindow.window());
     }
   }
 

@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.state;
 
 import io.hotpair.engine.kernel.model.Generations;
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.sbe.ClosedSessionsEncoder;
 import io.hotpair.engine.kernel.state.sbe.EndingSessionEncoder;
 import io.hotpair.engine.kernel.state.sbe.FirstGenerationEncoder;
@@ -14,6 +15,7 @@ import io.hotpair.engine.kernel.state.sbe.NameStateEncoder;
 import io.hotpair.engine.kernel.state.sbe.OutputStreamsEncoder;
 import io.hotpair.engine.kernel.state.sbe.ReplyStateEncoder;
 import io.hotpair.engine.kernel.state.sbe.SessionStateEncoder;
+import io.hotpair.engine.kernel.state.sbe.SessionWindowEncoder;
 import io.hotpair.engine.kernel.state.sbe.StateEndEncoder;
 import io.hotpair.engine.kernel.state.sbe.TimerStateEncoder;
 import io.hotpair.engine.service.SnapshotOutput;
@@ -52,7 +54,10 @@ final class StateSnapshotWriter {
   private final LastGenerationEncoder lastGeneration = new LastGenerationEncoder();
   private final NameChecksumsEncoder nameChecksums = new NameChecksumsEncoder();
   private final EndingSessionEncoder endingSession = new EndingSessionEncoder();
+  private final SessionWindowEncoder sessionWindow = new SessionWindowEncoder();
   private final StateEndEncoder stateEnd = new StateEndEncoder();
+  private boolean hasWindows;
+  private int lastWindow;
 
   StateSnapshotWriter(SnapshotOutput output) {
     this.output = output;
@@ -66,6 +71,7 @@ final class StateSnapshotWriter {
       ClosedSessions closed,
       OutputStreams streams,
       RuleVersions rules) {
+    hasWindows = RulesFeature.SESSIONS_KEEP_THEIR_WINDOW.isIn(rules);
     List<Session> sorted =
         sessions.values().stream().sorted(Comparator.comparingLong(Session::id)).toList();
     sorted.forEach(this::session);
@@ -93,7 +99,16 @@ final class StateSnapshotWriter {
     output.frame(frame, 0, stateEnd.limit());
   }
 
+  private void window(Session session) {
+    if (hasWindows && session.window() != lastWindow) {
+      lastWindow = session.window();
+      sessionWindow.wrapAndApplyHeader(frame, 0, header).window(lastWindow);
+      output.frame(frame, 0, sessionWindow.limit());
+    }
+  }
+
   private void session(Session session) {
+    window(session);
     ReplyCache replies = session.replies();
     // The answers of a named session are written with its name.
     long[] kept = session.naming() == Session.Naming.NAMED ? new long[0] : replies.keptSorted();
@@ -120,6 +135,7 @@ final class StateSnapshotWriter {
 
   private void name(SessionNames.Entry entry, boolean isOpen) {
     Session session = entry.session();
+    window(session);
     long[] kept = session.replies().keptSorted();
     nameState
         .wrapAndApplyHeader(frame, 0, header)

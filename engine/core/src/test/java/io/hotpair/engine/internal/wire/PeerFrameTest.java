@@ -23,7 +23,9 @@ class PeerFrameTest implements ControlHandler {
       List.of(
           new PeerMessage.AlignRequest(FOLLOWER, 3, 4, 5, 6, 7),
           new PeerMessage.AlignReply(3, FOLLOWER, 4, 5, 6, 7, 8, 9, SkipRow.ABSENT)
-              .with(new SkipRow(10, 11, 12, 13, 14, 15, 16)),
+              .with(new SkipRow(10, 11, 12, 13, 0, 14, 15, 16)),
+          new PeerMessage.AlignReply(3, FOLLOWER, 4, 5, 6, 7, 8, 9, SkipRow.ABSENT)
+              .with(new SkipRow(10, 11, 12, (1L << 48) - 1, Short.MAX_VALUE, 14, 15, 16)),
           new PeerMessage.CatchUpRequest(FOLLOWER, 3, 4, 5, 6),
           new PeerMessage.OutputsRequest(FOLLOWER, 3, 4, 5, 6),
           new PeerMessage.OutputsReply(3, FOLLOWER, 4, 5),

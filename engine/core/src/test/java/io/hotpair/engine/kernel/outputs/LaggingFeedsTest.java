@@ -139,7 +139,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
   }
 
   private LinkHold newHold() {
-    return new LinkHold("link", streams.names().get(0));
+    return new LinkHold("link", streams.names().get(0), 0);
   }
 
   @Test

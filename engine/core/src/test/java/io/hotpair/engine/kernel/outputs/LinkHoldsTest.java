@@ -10,6 +10,7 @@ import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.testing.EmptySnapshots;
+import java.util.ArrayList;
 import java.util.List;
 import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class LinkHoldsTest {
   private final ReplicatedState state =
       new ReplicatedState(new TwoStreams(), AnswerOutput.NONE, 16);
   private final OutputStreams streams = state.outputStreams();
-  private final LinkHold hold = new LinkHold(RISK, "executions");
+  private final LinkHold hold = new LinkHold(RISK, "executions", 0);
   private int rules = ReplicatedState.RULES;
   private long nowNs;
   private long targetSequence;
@@ -59,6 +60,22 @@ class LinkHoldsTest {
   private long confirm(long number, long epoch, long targetEpoch, long sequence) {
     hold.onConfirmation(new LinkConfirmation(number, epoch, targetEpoch, sequence), streams, nowNs);
     return hold.heldFrom();
+  }
+
+  @Test
+  void shouldHoldEverythingForAnUndeclaredLinkOnceItConfirms() {
+    List<String> undeclared = new ArrayList<>();
+    LinkHolds holds = new LinkHolds(List.of(), undeclared::add);
+    publish(10, 1);
+    assertEquals(Long.MAX_VALUE, holds.heldFrom());
+
+    for (long number : new long[] {3, 10}) {
+      holds.onConfirmation(
+          LinkHolds.newFollowerId(RISK, number << 40), new LinkConfirmation(number, 1, 1, number));
+      holds.poll(streams, null, null, followerId -> "executions", 0);
+      assertEquals(number == 10 ? 21 : 1, holds.heldFrom());
+    }
+    assertEquals(List.of("executions"), undeclared);
   }
 
   private static FollowRequest request(long id, long startedNs, long number) {

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import static io.hotpair.engine.internal.snapshot.SnapshotFixture.take;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -44,8 +45,8 @@ class FileSnapshotTransfersTest {
   void takeSnapshots() {
     primary = new SnapshotFixture(directory.resolve("primary"), FlowKind.KEY_VALUES);
     primary.append(300);
-    primary.snapshotter().take(100);
-    primary.snapshotter().take(200);
+    take(primary.snapshotter(), 100);
+    take(primary.snapshotter(), 200);
     from = transfers(primary.store, service());
     store = new SnapshotStore(directory.resolve("follower"));
     store.prepare();

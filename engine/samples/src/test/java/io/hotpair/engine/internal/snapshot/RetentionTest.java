@@ -74,7 +74,8 @@ class RetentionTest implements SnapshotEvents {
     node.snapshot(70);
     node.journal().prune(40);
 
-    keeping(2).reject(sequence -> sequence == 70);
+    node.store.openProof.onFailed(1, 70, 70);
+    keeping(2).rejectSuspects();
 
     assertEquals(isRejected ? List.of(older) : List.of(70L, older), node.snapshots());
   }

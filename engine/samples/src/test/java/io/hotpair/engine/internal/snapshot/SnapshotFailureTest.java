@@ -64,13 +64,18 @@ class SnapshotFailureTest implements SnapshotEvents {
   @BeforeEach
   void open() {
     node = new SnapshotFixture(directory, FlowKind.KEY_VALUES);
-    store = new SnapshotStore(LocalDisk.INSTANCE, directory, () -> freeBytes);
+    store = new SnapshotStore(DiskWithSpace.of(() -> freeBytes), directory);
     var subject = new Snapshotter.Subject(Flaky::new, "test", SnapshotFixture.WINDOW);
     HeapGuard heap = new HeapGuard(new FakeHeap(), 0);
     keeper =
         new SnapshotManager(
             new Snapshotter(
-                store, node, subject, Pacer.none(), heap, new SnapshotProof(this, () -> nowNs)),
+                store,
+                node,
+                subject,
+                Pacer.none(),
+                heap,
+                new SnapshotProof(store, this, () -> nowNs)),
             new Retention(store, node.journal(), 1, this::heldFrom, Pacer.none(), this),
             new SnapshotSchedule(INTERVAL_RECORDS, 0, 0, 0, 1),
             () -> 1,

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import static io.hotpair.engine.internal.snapshot.SnapshotFixture.take;
 import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -35,7 +36,7 @@ class SnapshotFileTest {
   void shouldComeToTheSameStateFromASnapshotAsFromTheWholeJournal(FlowKind kind) {
     try (SnapshotFixture node = new SnapshotFixture(directory, kind)) {
       node.append(5000);
-      node.snapshotter().take(2777);
+      take(node.snapshotter(), 2777);
       ShadowState whole = node.replay(null, 4321);
       SnapshotFile base = node.newest();
       assertEquals(2777, base.sequence());
@@ -52,7 +53,7 @@ class SnapshotFileTest {
       node.append(5000);
       Snapshotter snapshotter = node.snapshotter();
       for (long sequence = 700; sequence <= 4900; sequence += 700) {
-        snapshotter.take(sequence);
+        take(snapshotter, sequence);
       }
       Path last = node.store.list().get(0).path();
       byte[] bytes = Files.readAllBytes(last);
@@ -61,10 +62,10 @@ class SnapshotFileTest {
           node.store.delete(entry);
         }
       }
-      node.snapshotter().take(4900);
+      take(node.snapshotter(), 4900);
       assertArrayEquals(bytes, Files.readAllBytes(last));
       node.store.list().forEach(node.store::delete);
-      node.snapshotter().take(4900);
+      take(node.snapshotter(), 4900);
       assertArrayEquals(bytes, Files.readAllBytes(last));
     }
   }
@@ -74,8 +75,8 @@ class SnapshotFileTest {
   void shouldNameEveryDamageAndUseThePreviousSnapshot() throws IOException {
     try (SnapshotFixture node = new SnapshotFixture(directory, FlowKind.KEY_VALUES)) {
       node.append(40);
-      node.snapshotter().take(3);
-      node.snapshotter().take(12);
+      take(node.snapshotter(), 3);
+      take(node.snapshotter(), 12);
       Path newest = node.store.list().get(0).path();
       byte[] whole = Files.readAllBytes(newest);
       for (int i = 0; i < whole.length; i++) {
@@ -112,7 +113,7 @@ class SnapshotFileTest {
   void shouldRefuseANewerFormatByName() throws IOException {
     try (SnapshotFixture node = new SnapshotFixture(directory, FlowKind.KEY_VALUES)) {
       node.append(20);
-      node.snapshotter().take(10);
+      take(node.snapshotter(), 10);
       Path path = node.store.list().get(0).path();
       ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(path)).order(ByteOrder.LITTLE_ENDIAN);
       int newer = MessageHeaderDecoder.SCHEMA_VERSION + 1;
@@ -131,7 +132,7 @@ class SnapshotFileTest {
   void shouldRefuseASnapshotOfAnotherServicePairOrHistory() {
     try (SnapshotFixture node = new SnapshotFixture(directory, FlowKind.KEY_VALUES)) {
       node.append(20);
-      node.snapshotter().take(10);
+      take(node.snapshotter(), 10);
       String service = node.services().get().name();
       SnapshotStore store = node.store;
       assertThrows(
@@ -167,11 +168,11 @@ class SnapshotFileTest {
       node.append(500);
       node.wrongDigestAt = 300;
       SnapshotDivergenceException e =
-          assertThrows(SnapshotDivergenceException.class, () -> node.snapshotter().take(400));
-      assertEquals(300, e.sequence());
+          assertThrows(SnapshotDivergenceException.class, () -> take(node.snapshotter(), 400));
+      assertEquals(300, e.sequence);
       assertEquals(List.of(), node.store.list());
       node.wrongDigestAt = 0;
-      node.snapshotter().take(400);
+      take(node.snapshotter(), 400);
       assertEquals(1, node.store.list().size());
     }
   }
@@ -182,7 +183,7 @@ class SnapshotFileTest {
       assertEquals(0, node.replay(null, 3).state().digest());
       node.wrongDigestAt = 3;
       node.liveDigest = 1; // the value that DigestLog stores
-      assertEquals(3, node.snapshotter().take(3).sequence());
+      assertEquals(3, take(node.snapshotter(), 3).sequence());
     }
   }
 
@@ -195,13 +196,13 @@ class SnapshotFileTest {
           new Retention(
               node.store, node.journal(), 2, () -> held[0], Pacer.none(), SnapshotEvents.NONE);
       Snapshotter snapshotter = node.snapshotter();
-      snapshotter.take(1500);
+      take(snapshotter, 1500);
       retention.run();
       assertEquals(1, node.firstSequence());
-      snapshotter.take(3500);
+      take(snapshotter, 3500);
       retention.run();
       assertEquals(1001, node.firstSequence());
-      snapshotter.take(5500);
+      take(snapshotter, 5500);
       held[0] = 2200;
       retention.run();
       assertEquals(2001, node.firstSequence());
@@ -210,7 +211,7 @@ class SnapshotFileTest {
       retention.run();
       assertEquals(3001, node.firstSequence());
       Path oldest = node.store.list().get(1).path();
-      snapshotter.take(5600);
+      take(snapshotter, 5600);
       Files.write(node.store.list().get(1).path(), new byte[] {1, 2, 3});
       retention.run();
       assertEquals(3001, node.firstSequence(), "not behind a damaged one");
@@ -225,12 +226,12 @@ class SnapshotFileTest {
     try (SnapshotFixture primary =
         new SnapshotFixture(directory.resolve("primary"), FlowKind.KEY_VALUES)) {
       primary.append(6000);
-      primary.snapshotter().take(5000);
+      take(primary.snapshotter(), 5000);
       ahead = primary.store.list().get(0).path();
       try (SnapshotFixture node =
           new SnapshotFixture(directory.resolve("node"), FlowKind.KEY_VALUES)) {
         node.append(3500);
-        node.snapshotter().take(1500);
+        take(node.snapshotter(), 1500);
         Files.copy(ahead, node.store.directory().resolve(ahead.getFileName()));
         new Retention(
                 node.store,
@@ -298,7 +299,7 @@ class SnapshotFileTest {
     try (SnapshotFixture node = new SnapshotFixture(directory, FlowKind.KEY_VALUES)) {
       SnapshotSchedule schedule = new SnapshotSchedule(100, 0, 0, 0, 100);
       node.append(120);
-      node.snapshotter().take(100);
+      take(node.snapshotter(), 100);
       SnapshotManager keeper = keeper(node, schedule, () -> 1, SnapshotEvents.NONE, () -> 0);
       Path request = Files.createFile(node.store.directory().resolve(SnapshotManager.REQUEST_NAME));
       node.digestRequests = from -> 122;
@@ -320,7 +321,7 @@ class SnapshotFileTest {
       long[] nowNs = {0};
       SnapshotSchedule schedule = new SnapshotSchedule(0, 0, 0, 0, 100);
       node.append(120);
-      node.snapshotter().take(100);
+      take(node.snapshotter(), 100);
       SnapshotManager keeper = keeper(node, schedule, () -> 1, SnapshotEvents.NONE, () -> nowNs[0]);
       Files.createFile(node.store.directory().resolve(SnapshotManager.REQUEST_NAME));
       node.wrongDigestAt = 101;
@@ -382,11 +383,12 @@ class SnapshotFileTest {
   void shouldRestWhileAFollowerHoldsTheJournalBack() {
     try (SnapshotFixture node = new SnapshotFixture(directory, FlowKind.KEY_VALUES)) {
       node.append(3000);
-      node.snapshotter().take(2500);
+      Snapshotter snapshotter = node.snapshotter();
+      take(snapshotter, 2500);
       long[] held = {500};
       SnapshotManager keeper =
           new SnapshotManager(
-              node.snapshotter(),
+              snapshotter,
               new Retention(
                   node.store, node.journal(), 1, () -> held[0], Pacer.none(), SnapshotEvents.NONE),
               new SnapshotSchedule(0, 0, 0, 0, 100),

@@ -10,6 +10,8 @@ import io.hotpair.engine.replay.JournalMaker;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.writer.ChronicleJournal;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
@@ -21,7 +23,7 @@ final class SnapshotFixture implements AutoCloseable, JournalSource {
   final Path directory;
   final FlowKind kind;
   final JournalMaker maker;
-  final SnapshotStore store;
+  SnapshotStore store;
   long wrongDigestAt;
   long liveDigest = 4711;
   LongUnaryOperator digestRequests = from -> from;
@@ -63,6 +65,14 @@ final class SnapshotFixture implements AutoCloseable, JournalSource {
     clientSequence = maker.operations(1, clientSequence + 1, next);
   }
 
+  /** Takes a snapshot at a committed record, in one step. */
+  static Snapshotter.Taken take(Snapshotter snapshotter, long sequence) {
+    List<Snapshotter.Taken> taken = new ArrayList<>();
+    snapshotter.aimAt(sequence, snapshotter.source.digest(sequence));
+    snapshotter.follow(Long.MAX_VALUE, snapshotter.guarded, taken::add);
+    return taken.get(0);
+  }
+
   Snapshotter snapshotter() {
     return snapshotter(services(), Pacer.none());
   }
@@ -75,7 +85,7 @@ final class SnapshotFixture implements AutoCloseable, JournalSource {
         subject,
         pacer,
         new HeapGuard(JvmHeap.INSTANCE, 0),
-        new SnapshotProof(SnapshotEvents.NONE, System::nanoTime));
+        new SnapshotProof(store, SnapshotEvents.NONE, System::nanoTime));
   }
 
   /**

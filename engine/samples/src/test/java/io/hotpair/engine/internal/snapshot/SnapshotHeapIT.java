@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import static io.hotpair.engine.internal.snapshot.SnapshotFixture.take;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.flow.FlowKind;
@@ -57,7 +58,7 @@ class SnapshotHeapIT {
     public static void main(String[] arguments) {
       try (SnapshotFixture node = new SnapshotFixture(Path.of(arguments[0]), FlowKind.KEY_VALUES)) {
         node.append(1500);
-        node.snapshotter(Hog::new, Pacer.none()).take(node.committed());
+        take(node.snapshotter(Hog::new, Pacer.none()), node.committed());
       } catch (SnapshotException e) {
         System.out.println(e.getMessage());
       }

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.snapshot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.flow.FlowKind;
@@ -35,7 +36,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests S3 on a node that keeps one snapshot. No record follows a snapshot unless a test says so.
+ * Tests S3 and S6 on a node that keeps one snapshot. No record follows a snapshot unless a test
+ * says so.
  */
 class SnapshotProofTest implements SnapshotEvents, JournalSource {
   /** More than a journal segment. */
@@ -78,6 +80,7 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
   /** The number of operations from which answers show the field that a snapshot may omit. */
   private long shownFrom;
 
+  private long shownUntil = Long.MAX_VALUE;
   private long instanceBytes;
   private long usedBytes;
   private DoubleSupplier directShare = () -> 0;
@@ -131,7 +134,7 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
                 subject,
                 Pacer.none(),
                 heap,
-                new SnapshotProof(this, () -> nowNs)),
+                new SnapshotProof(node.store, this, () -> nowNs)),
             new Retention(node.store, node.journal(), 1, () -> Long.MAX_VALUE, Pacer.none(), this),
             new SnapshotSchedule(RECORDS, 0, 0, 0, 1),
             () -> 1,
@@ -275,14 +278,13 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
     assertEquals(List.of("proof failed", "proven", "taken"), events);
     assertEquals(
         List.of(
-            "PLANNED UNDECIDED",
-            "TESTING UNDECIDED",
-            "FAILED STOPPED",
-            "DUE STOPPED",
-            "PLANNED STOPPED",
-            "TESTING STOPPED",
-            "PROVEN STOPPED",
-            "PROVEN ALLOWED"),
+            "PLANNED",
+            "TESTING",
+            "FAILED after a failure",
+            "DUE after a failure",
+            "PLANNED after a failure",
+            "TESTING after a failure",
+            "PROVEN after a failure"),
         transitions);
     assertEquals(2001, node.firstSequence());
   }
@@ -296,21 +298,123 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
     work();
     assertEquals(List.of(build == Mistake.NONE ? "proven" : "proof failed"), events);
     assertEquals(build == Mistake.NONE ? 1001 : 1, node.firstSequence());
-    assertEquals(List.of("s" + committed() + "-e1"), files(), "the live state came from it");
+    assertEquals(List.of(build == Mistake.NONE ? "s" + committed() + "-e1" : "rejected"), files());
   }
 
   @Test
-  void shouldPruneWithoutAProofIfTheFreshInstanceLacksHeap() {
+  void shouldFailTheProofIfTheFreshInstanceLacksHeapAndPassOnARetry() {
     launch(Mistake.NONE, inATightHeap(Freeing::new));
     onRead =
         () -> {
           throw new OutOfMemoryError("Java heap space");
         };
     appendAndWork();
-    assertTrue(manager.allowsLastSnapshot());
+    assertFalse(manager.allowsLastSnapshot());
+    assertEquals(1, node.firstSequence());
+    onRead = () -> {};
     work();
-    assertEquals(List.of("waived", "not taken", "taken"), events);
+    assertEquals(List.of("proof failed", "proven", "taken"), events);
     assertEquals(1001, node.firstSequence());
+  }
+
+  @Test
+  void shouldAllowALastSnapshotOnlyAfterAProofOfTheVersionInForce() {
+    launch(Mistake.NONE);
+    node.append(10);
+    work();
+    assertFalse(manager.allowsLastSnapshot());
+    appendAndWork();
+    assertTrue(manager.allowsLastSnapshot());
+    node.maker.rules(ReplicatedState.RULES, 2);
+    work();
+    assertFalse(manager.allowsLastSnapshot());
+    launch(Mistake.NONE);
+    assertFalse(manager.allowsLastSnapshot());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldWaiveAfterAFailureOnlyOnceAProofHasPassedOrTheVersionHasChanged(boolean isUpgraded) {
+    launch(Mistake.READ_THROWS);
+    appendAndWork();
+    restart(Mistake.NONE, inATightHeap(Counter::new));
+    appendAndWork();
+    assertEquals(List.of("proof failed", "not taken"), events);
+    assertEquals(1, node.firstSequence());
+
+    if (isUpgraded) {
+      node.maker.rules(ReplicatedState.RULES, 2);
+    } else {
+      restart(Mistake.NONE, Freeing::new);
+      appendAndWork();
+    }
+    events.clear();
+    restart(Mistake.NONE, Counter::new);
+    appendAndWork();
+    assertEquals(List.of("waived", "taken"), events);
+    assertFalse(Files.exists(directory.resolve("PROOF")));
+  }
+
+  @Test
+  void shouldNotWaiveIfTheNoteOfAFailureIsDamaged() throws IOException {
+    Files.writeString(directory.resolve("PROOF"), "?");
+    launch(Mistake.NONE, inATightHeap(Counter::new));
+    appendAndWork();
+    assertEquals(List.of("not taken"), events);
+  }
+
+  @Test
+  void shouldRepeatTheFailedTestAfterARestart() {
+    shownUntil = RECORDS;
+    launch(Mistake.OMITS_FIELD_OF_ANSWERS);
+    appendAndWork();
+    node.append(3 * RECORDS); // a trial in the middle of all records would pass
+    restart(Mistake.OMITS_FIELD_OF_ANSWERS, Counter::new);
+    work();
+    assertEquals(List.of("proof failed", "proof failed"), events);
+  }
+
+  @Test
+  void shouldNotStartFromASuspectSnapshotIfACrashLeftItInPlace() throws IOException {
+    storeUnproven(Mistake.EMPTY_SNAPSHOT);
+    Files.writeString(directory.resolve("PROOF"), "1 500 500\n");
+    SnapshotStore restarted = new SnapshotStore(directory);
+    restarted.prepare();
+    assertNull(
+        restarted.baseOf(1, journal().epochs(), "test", new Counter().name(), (path, why) -> {}));
+  }
+
+  @Test
+  void shouldSendRecordsInsteadOfASuspectSnapshot() {
+    shownFrom = RECORDS + 1;
+    launch(Mistake.OMITS_FIELD_OF_ANSWERS);
+    appendAndWork();
+    CatchUpFiles files = new CatchUpFiles(node.store, null, this);
+    try (var transfers =
+        new FileSnapshotTransfers(node.store, files, "test", "", 1, Pacer.none(), this)) {
+      assertEquals(committed(), transfers.shortcut(0));
+      appendAndWork();
+      assertEquals(0, transfers.shortcut(0));
+    }
+  }
+
+  @Test
+  void shouldStopPruningAfterAnIllegalTransition() {
+    SnapshotProof proof = new SnapshotProof(node.store, this, () -> nowNs);
+    proof.waive();
+    assertTrue(proof.isPassedFor(RuleVersions.FIRST));
+    proof.onTrialWritten(1);
+    assertEquals(SnapshotProof.State.FAILED, proof.state());
+    assertFalse(proof.isPassedFor(RuleVersions.FIRST));
+    assertEquals(List.of("waived", "not taken"), events);
+  }
+
+  /** Launches with nothing but the files, as a new process does. */
+  private void restart(Mistake build, Supplier<Counter> services) {
+    node.store = new SnapshotStore(directory);
+    ShadowState recovered = live;
+    launch(build, services);
+    live = recovered; // the journal may have been pruned
   }
 
   /** Makes the heap too small for a third instance. */
@@ -333,7 +437,7 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
         };
     appendAndWork();
     appendAndWork();
-    assertEquals(List.of("proof failed"), events);
+    assertEquals(List.of("proof failed", "not taken"), events, "the retry has no room to begin");
     assertEquals(1, node.firstSequence());
   }
 
@@ -384,16 +488,18 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
   }
 
   @Test
-  void shouldNotBlameTheServiceForALackOfDirectMemory() {
+  void shouldRetryALackOfMemoryOnlyTwice() {
     launch(Mistake.NONE, Freeing::new);
     directShare = () -> 0.8;
     onRead =
         () -> {
           throw new OutOfMemoryError("Cannot reserve 9 bytes of direct buffer memory");
         };
-    appendAndWork();
-    work();
-    assertEquals(List.of("waived", "not taken", "taken"), events);
+    for (int i = 0; i < 5; i++) {
+      appendAndWork();
+    }
+    assertEquals(List.of("proof failed", "proof failed", "proof failed"), events);
+    assertEquals(1, node.firstSequence());
   }
 
   @ParameterizedTest
@@ -431,14 +537,14 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
   }
 
   @Test
-  void shouldProveAnUpgradedClusterOnlyUnderTheNewRules() {
+  void shouldRepeatAProofThatFailedUnderRulesThatLeftBytesInTheBuffers() {
     leavesBytesUnwritten = true;
     node.maker.rules(7, 1);
     launch(Mistake.NONE);
     appendAndWork();
     node.maker.rules(ReplicatedState.RULES, 1);
     appendAndWork();
-    assertEquals(List.of("taken", "proven", "taken"), events);
+    assertEquals(List.of("proof failed", "proven", "taken"), events);
   }
 
   @Test
@@ -512,14 +618,11 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
 
   @Override
   public void onProofTransition(
-      SnapshotProof.State from,
-      SnapshotProof.State to,
-      SnapshotProof.Pruning pruning,
-      String reason) {
+      SnapshotProof.State from, SnapshotProof.State to, boolean hasFailed, String reason) {
     if (isLogFailing) {
       throw new OutOfMemoryError();
     }
-    transitions.add(to + " " + pruning);
+    transitions.add(to + (hasFailed ? " after a failure" : ""));
   }
 
   @Override
@@ -588,7 +691,7 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
       }
       first++;
       second++;
-      answer.putLong(0, first >= shownFrom ? second : 0);
+      answer.putLong(0, first >= shownFrom && first <= shownUntil ? second : 0);
       if (leavesBytesUnwritten && first == 1) {
         answer.putLong(Long.BYTES, 1);
       }

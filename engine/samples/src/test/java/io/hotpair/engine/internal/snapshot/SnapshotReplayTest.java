@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import static io.hotpair.engine.internal.snapshot.SnapshotFixture.take;
 import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -45,8 +46,8 @@ class SnapshotReplayTest {
       Path own = directory.resolve(kind.name());
       try (SnapshotFixture node = new SnapshotFixture(own, kind)) {
         node.append(3_000);
-        node.snapshotter().take(1_234);
-        node.snapshotter().take(2_500);
+        take(node.snapshotter(), 1_234);
+        take(node.snapshotter(), 2_500);
         long whole = digest(context(node));
         for (long to : new long[] {Long.MAX_VALUE, 2_499}) {
           ReplayStart from = ReplayStart.newest(own, to, Long.MAX_VALUE).orElseThrow();
@@ -69,7 +70,7 @@ class SnapshotReplayTest {
     try (SnapshotFixture node = new SnapshotFixture(directory, FlowKind.ORDERS)) {
       node.append(3_500);
       long whole = digest(context(node));
-      node.snapshotter().take(2_300);
+      take(node.snapshotter(), 2_300);
       node.journal().prune(2_300);
       assertTrue(node.firstSequence() > 1);
       assertFails(
@@ -82,8 +83,8 @@ class SnapshotReplayTest {
   void shouldSkipCorruptAndTooNewSnapshots() throws IOException {
     try (SnapshotFixture node = new SnapshotFixture(directory, FlowKind.ORDERS)) {
       node.append(2_000);
-      node.snapshotter().take(500);
-      node.snapshotter().take(1_000);
+      take(node.snapshotter(), 500);
+      take(node.snapshotter(), 1_000);
       Path newer = newest(Long.MAX_VALUE).path();
       byte[] bytes = Files.readAllBytes(newer);
       bytes[bytes.length / 2] ^= 8;
@@ -101,7 +102,7 @@ class SnapshotReplayTest {
         SnapshotFixture other =
             new SnapshotFixture(directory.resolve("other"), FlowKind.KEY_VALUES)) {
       node.append(3_500);
-      node.snapshotter().take(500);
+      take(node.snapshotter(), 500);
       ReplayStart old = newest(Long.MAX_VALUE);
       node.journal().prune(2_400);
       assertFails(
@@ -120,7 +121,7 @@ class SnapshotReplayTest {
   void shouldRefuseAnEndBeforeTheSnapshot() {
     try (SnapshotFixture node = new SnapshotFixture(directory, FlowKind.ORDERS)) {
       node.append(1_000);
-      node.snapshotter().take(500);
+      take(node.snapshotter(), 500);
       JournalReplay.Context context = context(node).snapshot(newest(500)).toSequence(499);
       assertFails(IllegalArgumentException.class, () -> JournalReplay.open(context), "499");
     }

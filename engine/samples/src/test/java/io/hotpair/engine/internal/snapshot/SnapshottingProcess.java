@@ -1,5 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
+import static io.hotpair.engine.internal.snapshot.SnapshotFixture.take;
+
 import io.hotpair.engine.flow.FlowKind;
 import java.nio.file.Path;
 
@@ -22,7 +24,7 @@ final class SnapshottingProcess {
       Snapshotter snapshotter = node.snapshotter();
       while (true) {
         node.append(STEP);
-        snapshotter.take(node.committed() - 50);
+        take(snapshotter, node.committed() - 50);
         retention.run();
         System.out.println(node.committed());
       }

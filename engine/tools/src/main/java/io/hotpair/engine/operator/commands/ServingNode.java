@@ -54,15 +54,11 @@ final class ServingNode {
     name = "node-" + settings.get(Setting.NODE_ID);
   }
 
-  /** Configures the incoming and outgoing links of the node's component. */
+  /** Configures the links into the node's component. The settings have the outgoing links. */
   ServingNode linked(SystemSettings system, String component) {
     for (SystemSettings.Link link : system.linksTo(component)) {
       Settings source = system.component(link.from());
       links.add(context -> context.link(link.from(), link.stream(), source));
-    }
-    for (SystemSettings.Link link : system.linksFrom(component)) {
-      Settings taker = system.component(link.to());
-      links.add(context -> context.feeds(link.stream(), taker));
     }
     return this;
   }

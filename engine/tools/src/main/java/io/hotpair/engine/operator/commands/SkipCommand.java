@@ -1,5 +1,6 @@
 package io.hotpair.engine.operator.commands;
 
+import io.hotpair.engine.command.ServiceOptions;
 import io.hotpair.engine.command.SettingsOptions;
 import io.hotpair.engine.command.Subcommand;
 import io.hotpair.engine.config.Setting;
@@ -22,18 +23,19 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Skips an operation that makes the service throw. */
+/** Skips an operation, a timer or a session event that makes the service throw. */
 @Command(
     name = "skip",
     description = {
-      "Skips an operation that makes the service throw on every node. Stop all nodes, then run this"
-          + " on each node's host with that node's settings.",
-      "The operation stays in the journal, and its client gets an empty answer. The event log"
-          + " records the exception and your reason."
+      "Skips an operation, a timer or a session event that makes the service throw on every node."
+          + " Stop all nodes, then run this on each node's host with that node's settings and service.",
+      "The record stays in the journal, and the service gets onSkipped instead. An operation's client"
+          + " gets an empty answer. The event log records the exception and your reason."
     })
 public final class SkipCommand extends Subcommand {
 
   @Mixin private SettingsOptions options;
+  @Mixin private ServiceOptions serviceOptions;
 
   @Parameters(
       paramLabel = "SEQUENCE",
@@ -44,12 +46,12 @@ public final class SkipCommand extends Subcommand {
       names = "--why",
       paramLabel = "TEXT",
       required = true,
-      description = "Your reason for skipping the operation, for the event log.")
+      description = "Your reason for the skip, for the event log.")
   private String why;
 
   @Override
   public Integer call() throws Exception {
-    Settings settings = options.nodeSettings();
+    Settings settings = serviceOptions.over(options.nodeSettings());
     Path directory = Path.of(settings.get(Setting.DIR));
     return RootOwnedFiles.transferAfter(directory, err(), () -> skip(settings, directory));
   }
@@ -81,6 +83,8 @@ public final class SkipCommand extends Subcommand {
               + name
               + "; the service threw "
               + failure
+              + " in "
+              + skipped.callback()
               + ". The sender was "
               + sender
               + ". Run the same command for the other nodes, then start all nodes");

@@ -3,9 +3,10 @@ package io.hotpair.engine.operator.inspect;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.RecordFlyweight;
-import io.hotpair.journal.record.SkipTable;
+import io.hotpair.journal.record.SkipTable.Skip;
 import io.hotpair.journal.scan.JournalScan;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -36,7 +37,7 @@ public final class RecordDiff {
 
   private Comparison compare(
       JournalScan a, JournalScan b, long from, Consumer<JournalScan> progress) {
-    SkipTable disputed = a.skips().differenceFrom(b.skips());
+    List<Skip> disputed = a.skips().differenceFrom(b.skips()).rows();
     long last = from - 1;
     while (true) {
       boolean hasLeft = a.next();
@@ -51,8 +52,10 @@ public final class RecordDiff {
       if (!isSame(a.record(), b.record())) {
         return different(a, b, from, last);
       }
-      if (disputed.contains(a.record().epoch(), a.sequence())) {
-        return skippedInOne(a, from, last);
+      for (Skip skip : disputed) {
+        if (skip.sequence() == a.sequence() && skip.epoch() == a.record().epoch()) {
+          return skippedInOne(skip, a, from, last);
+        }
       }
       last = a.sequence();
       progress.accept(a);
@@ -91,8 +94,8 @@ public final class RecordDiff {
     return Comparison.different(last, out.toString());
   }
 
-  private Comparison skippedInOne(JournalScan a, long from, long last) {
-    Path skipping = a.skips().contains(a.record().epoch(), a.sequence()) ? left : right;
+  private Comparison skippedInOne(Skip skip, JournalScan a, long from, long last) {
+    Path skipping = a.skips().rows().contains(skip) ? left : right;
     String finding = "record " + a.sequence() + " is skipped only in " + skipping;
     return Comparison.different(last, finding + " (" + same(from, last) + ")\n" + line(left, a));
   }

@@ -6,6 +6,7 @@ import io.hotpair.engine.kernel.state.LinkMove;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.kernel.state.RulesRecord;
+import io.hotpair.engine.kernel.state.WindowField;
 import io.hotpair.engine.process.HexCodec;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.report.Json;
@@ -145,8 +146,9 @@ final class RecordText {
         int fixed = SessionOpenedDecoder.BLOCK_LENGTH;
         int at = record.payloadOffset() + fixed;
         yield length >= fixed + Integer.BYTES
-            && record.buffer().getInt(at, ByteOrder.LITTLE_ENDIAN)
-                == length - fixed - Integer.BYTES;
+            && (record.buffer().getInt(at, ByteOrder.LITTLE_ENDIAN)
+                    == length - fixed - Integer.BYTES
+                || window(record) != WindowField.ABSENT);
       }
       case SESSION_NAME -> nameRequest(record) != null;
       case LINK_MOVE -> length == LinkMoveDecoder.BLOCK_LENGTH;
@@ -155,6 +157,10 @@ final class RecordText {
       case SESSION_CLOSE -> length <= 1;
       case OPERATION, TIMER, NULL_VAL -> length == 0;
     };
+  }
+
+  private static int window(RecordFlyweight record) {
+    return WindowField.ofOpening(record.buffer(), record.payloadOffset(), record.payloadLength());
   }
 
   static NameRequest nameRequest(RecordFlyweight record) {
@@ -188,6 +194,9 @@ final class RecordText {
             buffer, at, SessionOpenedDecoder.BLOCK_LENGTH, SessionOpenedDecoder.SCHEMA_VERSION);
         json.put("responseStreamId", opened.responseStreamId())
             .put("responseChannel", opened.responseChannel());
+        if (window(record) != WindowField.ABSENT) {
+          json.put("window", window(record));
+        }
       }
       case SESSION_NAME -> {
         NameRequest request = nameRequest(record);

@@ -10,8 +10,11 @@ import io.hotpair.engine.internal.snapshot.HeapGuard;
 import io.hotpair.engine.internal.snapshot.JournalSource;
 import io.hotpair.engine.internal.snapshot.JvmHeap;
 import io.hotpair.engine.internal.snapshot.Pacer;
+import io.hotpair.engine.internal.snapshot.Retention;
 import io.hotpair.engine.internal.snapshot.SnapshotEvents;
+import io.hotpair.engine.internal.snapshot.SnapshotManager;
 import io.hotpair.engine.internal.snapshot.SnapshotProof;
+import io.hotpair.engine.internal.snapshot.SnapshotSchedule;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
 import io.hotpair.engine.kernel.model.RuleVersions;
@@ -68,23 +71,27 @@ class ShadowCommandTest {
     try (JournalMaker maker = JournalMaker.open(journal, 0)) {
       var subject =
           new Snapshotter.Subject(ServiceKind.of(ServiceJar.TALLY, jar)::newService, "test", 64);
-      new Snapshotter(
-              store,
-              new Recorded(maker.journal()),
-              subject,
-              Pacer.none(),
-              new HeapGuard(JvmHeap.INSTANCE, 0),
-              new SnapshotProof(SnapshotEvents.NONE, System::nanoTime))
-          .take(sequence);
+      SnapshotEvents events = SnapshotEvents.NONE;
+      new SnapshotManager(
+              new Snapshotter(
+                  store,
+                  new Recorded(maker.journal(), sequence),
+                  subject,
+                  Pacer.none(),
+                  new HeapGuard(JvmHeap.INSTANCE, 0),
+                  new SnapshotProof(store, events, () -> 0)),
+              new Retention(store, maker.journal(), 1, () -> 0, Pacer.none(), events),
+              new SnapshotSchedule(sequence, 0, 0, 0, 1),
+              () -> 1,
+              events,
+              () -> 0)
+          .work();
+      assertEquals(sequence, store.newest().sequence());
     }
   }
 
-  /** A source that treats the whole journal as committed. */
-  private record Recorded(ChronicleJournal journal) implements JournalSource {
-    @Override
-    public long committed() {
-      return journal.lastSequence();
-    }
+  /** A source that treats the journal as committed up to a record. */
+  private record Recorded(ChronicleJournal journal, long committed) implements JournalSource {
 
     @Override
     public long digest(long sequence) {

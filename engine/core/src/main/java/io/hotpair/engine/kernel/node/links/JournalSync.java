@@ -30,6 +30,7 @@ final class JournalSync {
   void run() {
     long sequence = applied.getAsLong();
     if (requested > stored && sequence > stored) {
+      assert sequence <= journal.lastSequence() : "an applied record is in the journal";
       journal.forceUpTo(sequence);
       stored = sequence;
     }

@@ -70,6 +70,10 @@ final class Link {
     return feed.poll(RulesFeature.LINKS_ARE_BOUND.isIn(rules), nowNs);
   }
 
+  LinkPace pace() {
+    return records.pace();
+  }
+
   LinkMover mover() {
     return mover;
   }

@@ -42,6 +42,9 @@ final class LinkConfirmer {
       awaited = null; // a truncation may have removed its record
     }
     if (awaited != null && sync.isStored(awaited.confirmation().targetSequence())) {
+      assert stored == null
+              || stored.confirmation().targetSequence() <= awaited.confirmation().targetSequence()
+          : "a stored record is never truncated";
       stored = awaited;
       awaited = null;
       dueNs = nowNs;
@@ -54,12 +57,18 @@ final class LinkConfirmer {
               position.clusterId());
       sync.request(sequence);
     }
-    if (stored != null
-        && nowNs - dueNs >= 0
-        && isOfSource()
-        && subscriber.confirm(stored.confirmation())) {
+    if (stored != null && nowNs - dueNs >= 0 && isOfSource() && confirm(stored.confirmation())) {
       dueNs = nowNs + REPEAT_NS;
     }
+  }
+
+  /** The source deletes what is confirmed, so this is the last chance to notice a mistake. */
+  private boolean confirm(LinkConfirmation sent) {
+    assert sync.isStored(sent.targetSequence()) : "only a committed, fsynced position is confirmed";
+    assert sent.targetSequence() <= journal.lastSequence()
+            && journal.epochs().epochOf(sent.targetSequence()) == sent.targetEpoch()
+        : "a confirmed record is of this journal's history";
+    return subscriber.confirm(sent);
   }
 
   private boolean isCurrent(long epoch) {

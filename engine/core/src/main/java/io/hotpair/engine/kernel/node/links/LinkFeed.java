@@ -195,6 +195,8 @@ final class LinkFeed implements OutputMerge.Taker {
       if (!isAtEnd() || !records.output(heldNumber, held, heldLength)) {
         return false;
       }
+      assert heldNumber == Math.max(endNumber, skippedTo) + 1 : "a link leaves no gap (K1)";
+      assert heldEpoch >= endEpoch : "the epochs of one history only rise (O6)";
       endNumber = heldNumber;
       endEpoch = heldEpoch;
       status.clear();
@@ -212,6 +214,8 @@ final class LinkFeed implements OutputMerge.Taker {
 
   @Override
   public void onOutput(OutputRecord output) {
+    assert heldNumber == 0 : "a held output is never replaced";
+    assert output.number() == takenNumber + 1 : "outputs arrive once and in order (O3)";
     heldLength = output.length() + LinkSession.EPOCH_LENGTH;
     if (heldLength > records.maxOperationLength()) {
       fail(LinkStop.tooLong(output.number(), output.length()));
@@ -230,6 +234,7 @@ final class LinkFeed implements OutputMerge.Taker {
   @Override
   public boolean onGone(long from, long to) {
     if (endNumber == 0 && isAtEnd()) {
+      assert from == takenNumber + 1 && to >= from : "a new link skips only the first outputs";
       skippedTo = to;
       takenNumber = to;
       status.onSkipped(from, to);

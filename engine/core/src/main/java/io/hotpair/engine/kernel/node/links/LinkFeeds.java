@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /** The links through which this component receives operations from other components. */
@@ -15,10 +17,19 @@ public final class LinkFeeds {
   /** Lets a plan choose the position that loses the least. */
   public static final long SUGGESTED = -1;
 
+  /** A joining node that applies nothing for this long is stalled, and slows no link. */
+  private static final long STALL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  /**
+   * A joining node is busy once its waiting records fill one in this many of the clients' slots.
+   */
+  private static final int BACKLOG_FRACTION = 8;
+
   private final OperationRing ring;
   private final ReplicaProtocol protocol;
   private final NodePorts ports;
   private final LongSupplier applied;
+  private final IntSupplier timersInFlight;
   private final List<Link> links = new ArrayList<>();
   private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
 
@@ -30,7 +41,12 @@ public final class LinkFeeds {
 
   /** {@code applied} supplies the node's last applied record to any thread. */
   public LinkFeeds(
-      OperationRing ring, ReplicaProtocol protocol, NodePorts ports, LongSupplier applied) {
+      OperationRing ring,
+      ReplicaProtocol protocol,
+      NodePorts ports,
+      LongSupplier applied,
+      IntSupplier timersInFlight) {
+    this.timersInFlight = timersInFlight;
     this.ring = ring;
     this.protocol = protocol;
     this.ports = ports;
@@ -43,6 +59,8 @@ public final class LinkFeeds {
    * @param source the component and stream, for example {@code risk.orders}.
    */
   public void add(String source, LinkSubscriber subscriber) {
+    assert links.stream().noneMatch(link -> link.source().equals(source))
+        : "a session has one link";
     links.add(
         new Link(subscriber, new LinkRecords(source, ring, protocol), protocol, ports, applied));
   }
@@ -68,10 +86,18 @@ public final class LinkFeeds {
       start(request, rules, nowNs);
     }
     // Links are polled first. Without a limit, one backlog would take every slot that is freed.
-    int slots = hasSpace ? Math.max(2, ring.clientSlots() / 2 / links.size()) : 0;
+    int shared = ring.clientSlots() - timersInFlight.getAsInt();
+    int slots = hasSpace ? Math.max(2, shared / 2 / links.size()) : 0;
+    long joinerApplied =
+        protocol.isSequencing()
+            ? protocol
+                .peers()
+                .appliedByBusyJoiner(ring.clientSlots() / BACKLOG_FRACTION, STALL_NS, nowNs)
+            : LinkPace.NO_JOINER;
     int work = 0;
     for (int i = 0; i < links.size(); i++) {
       if (isActive) {
+        links.get(i).pace().onJoinerAt(joinerApplied, links.size());
         work += links.get(i).poll(rules, slots, nowNs);
       } else {
         links.get(i).pause();

@@ -120,6 +120,8 @@ final class LinkMover {
   }
 
   private void begin(State next, LinkResult pending) {
+    assert state == State.IDLE : "a link has one request at a time";
+    assert status.stop() != null : "only a stopped link is moved (K3)";
     state = next;
     result = pending;
   }

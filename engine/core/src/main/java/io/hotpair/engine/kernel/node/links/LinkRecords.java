@@ -17,6 +17,7 @@ final class LinkRecords {
   private final ReplicaProtocol protocol;
   private final SlotPublisher publisher;
   private final LinkPosition position;
+  private final LinkPace pace = new LinkPace();
 
   /** The last slot that may change the position. */
   private long awaitedSlot;
@@ -43,6 +44,10 @@ final class LinkRecords {
 
   LinkPosition position() {
     return position;
+  }
+
+  LinkPace pace() {
+    return pace;
   }
 
   /** Makes {@link #isReady} false until the ring's current records are journaled. */
@@ -80,9 +85,11 @@ final class LinkRecords {
   /** Returns false if this node is no primary, or has no room now. */
   boolean output(long number, DirectBuffer buffer, int length) {
     if (protocol.isSequencing()
+        && pace.allowsOutput()
         && isWithinLimit()
         && await(publisher.operation(sessionId, number, buffer, 0, length))) {
       batchCount++;
+      pace.onOutput();
       return true;
     }
     return false;
@@ -98,6 +105,8 @@ final class LinkRecords {
 
   /** Returns false if this node is no primary, or has no room now. */
   boolean move(LinkMove move) {
+    assert move.formerNumber() == position.number()
+        : "a move applies only to the position of its plan (K3)";
     return protocol.isSequencing() && await(publisher.linkMove(sessionId, move));
   }
 

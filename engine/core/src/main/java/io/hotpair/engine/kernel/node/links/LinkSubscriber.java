@@ -192,6 +192,7 @@ public final class LinkSubscriber {
   boolean confirm(LinkConfirmation confirmation) {
     boolean isReadable = foundId != 0 && foundId == confirmableId;
     if (isReadable) {
+      assert LinkHolds.ordinaryId(linkId) != linkId : "the source recognizes the link by its id";
       wire.confirm(linkId, confirmation);
     }
     return isReadable;

@@ -27,6 +27,8 @@ public final class PeerTable {
   private final long[] versions = new long[NodeIds.MAX];
   private final long[] applied = new long[NodeIds.MAX];
   private final boolean[] isApplying = new boolean[NodeIds.MAX];
+  private final long[] unapplied = new long[NodeIds.MAX];
+  private final long[] advancedAtNs = new long[NodeIds.MAX];
   private final boolean[] isEchoing = new boolean[NodeIds.MAX];
   private final long[] probes = new long[NodeIds.MAX];
   private final long[] probationsNs = new long[NodeIds.MAX];
@@ -113,6 +115,7 @@ public final class PeerTable {
       beats[nodeId] = 0;
       versions[nodeId] = 0;
       applied[nodeId] = 0;
+      unapplied[nodeId] = 0;
       isEchoing[nodeId] = false;
       probationsNs[nodeId] = 0;
       rules[nodeId] = RuleVersions.FIRST;
@@ -213,7 +216,9 @@ public final class PeerTable {
   public void onApplied(int nodeId, long incarnation, long sequence, long committed) {
     if (incarnation == incarnations[nodeId] && sequence >= applied[nodeId]) {
       isApplying[nodeId] = sequence > applied[nodeId] || sequence >= committed;
+      advancedAtNs[nodeId] = sequence > applied[nodeId] ? heardAtNs[nodeId] : advancedAtNs[nodeId];
       applied[nodeId] = sequence;
+      unapplied[nodeId] = committed - sequence;
     }
   }
 
@@ -223,6 +228,28 @@ public final class PeerTable {
    */
   boolean isApplyingFrom(int nodeId, long sequence) {
     return applied[nodeId] >= sequence && isApplying[nodeId];
+  }
+
+  /**
+   * Returns the applied position of the furthest joining node that only its service holds back, or
+   * 0 if there is none. Such a node keeps applying, but has further records waiting. A bad link
+   * delivers too few records for that, or has put the node on probation.
+   *
+   * @param backlog the least number of waiting records.
+   * @param stallNs the time without progress after which a node counts as stalled.
+   */
+  public long appliedByBusyJoiner(long backlog, long stallNs, long nowNs) {
+    long furthest = 0;
+    for (long ids = nodes & ((1L << NodeIds.MAX) - 1); ids != 0; ids &= ids - 1) {
+      int id = Long.numberOfTrailingZeros(ids);
+      if (named[id] == 0
+          && unapplied[id] >= backlog
+          && probationsNs[id] == 0
+          && nowNs - advancedAtNs[id] < stallNs) {
+        furthest = Math.max(furthest, applied[id]);
+      }
+    }
+    return furthest;
   }
 
   /** Records the newest wire version of a process, which may not have sent a heartbeat yet. */

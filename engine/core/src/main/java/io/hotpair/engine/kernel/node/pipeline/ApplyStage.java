@@ -92,8 +92,15 @@ public final class ApplyStage {
     position = ring.applied().get();
   }
 
-  /** Applies committed records until the time limit for this duty cycle is reached. */
+  /** Applies committed records, and frees their slots. */
   public int poll() {
+    int count = applyTurn();
+    freeSlots();
+    return count;
+  }
+
+  /** Applies committed records until the time limit for this duty cycle is reached. */
+  public int applyTurn() {
     if (!isStateAvailable()) {
       return 0;
     }
@@ -112,9 +119,20 @@ public final class ApplyStage {
       }
       ring.sampler().onAnswered();
       logOutputs();
-      ring.applied().set(position);
     }
     return (int) (position - first);
+  }
+
+  /** Hands the applied slots back to the sequencing thread. */
+  public void freeSlots() {
+    if (ring.applied().get() != position) {
+      ring.applied().set(position);
+    }
+  }
+
+  /** Returns the number of slots that are published and not yet applied. */
+  public long backlog() {
+    return ring.lastPublished() - position;
   }
 
   private boolean hasExtraDigests() {

@@ -66,6 +66,7 @@ public final class Pipeline {
                 protocol.self().nodeId(),
                 applicable,
                 applyStage.state().serviceName(),
+                settings.configuration().sessionWindow(),
                 protocol,
                 publisher,
                 events),

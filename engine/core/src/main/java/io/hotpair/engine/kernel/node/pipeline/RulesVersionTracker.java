@@ -9,6 +9,7 @@ import io.hotpair.engine.kernel.node.ports.NodeEvents;
 import io.hotpair.engine.kernel.node.ring.RingSlot;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
 import io.hotpair.engine.kernel.state.RulesRecord;
+import io.hotpair.engine.kernel.state.WindowField;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.record.BatchWriter;
 
@@ -29,6 +30,7 @@ public final class RulesVersionTracker {
 
   private final RuleVersions applicable;
   private final byte[] serviceName;
+  private final int window;
   private final ReplicaProtocol protocol;
   private final SlotPublisher publisher;
   private final UpgradeRule upgrade;
@@ -47,11 +49,13 @@ public final class RulesVersionTracker {
       int nodeId,
       RuleVersions applicable,
       String serviceName,
+      int window,
       ReplicaProtocol protocol,
       SlotPublisher publisher,
       NodeEvents events) {
     this.applicable = applicable;
     this.serviceName = RulesRecord.encodeName(serviceName);
+    this.window = window;
     this.protocol = protocol;
     this.publisher = publisher;
     this.events = events;
@@ -81,7 +85,8 @@ public final class RulesVersionTracker {
   }
 
   private void raise(RuleVersions next, View view) {
-    if (!next.equals(journaled) && publisher.rules(next, journaled, nameFor(next))) {
+    int stated = RulesFeature.SESSIONS_KEEP_THEIR_WINDOW.isIn(next) ? window : WindowField.ABSENT;
+    if (!next.equals(journaled) && publisher.rules(next, journaled, nameFor(next), stated)) {
       assert next.covers(journaled) : "rules versions only rise";
       underWay = next;
       underWayInEpoch = view.epoch();

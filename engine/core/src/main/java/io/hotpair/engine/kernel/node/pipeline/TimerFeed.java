@@ -3,46 +3,66 @@ package io.hotpair.engine.kernel.node.pipeline;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ports.NodeClocks;
 import io.hotpair.engine.kernel.node.ring.ProducerQueue;
-import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.TimerTable;
 import io.hotpair.journal.sbe.RecordKind;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Queues the service's expired timers for sequencing on the primary. Expiry is measured in
  * replicated time. Runs on the apply thread.
+ *
+ * <p>Queued timers enter the ring before anything else, so only the limit on the timers in flight
+ * decides how they share the service with operations (L6). The limit is low, and rises while the
+ * timers fall behind. It always leaves some slots to the operations.
  */
 public final class TimerFeed {
-  private static final int LIMIT = 16;
-
   /** If many timers expire together, an operation waits behind only this many of them. */
   private static final int IN_FLIGHT = 512;
 
-  /** A backlog raises that limit, because its operations may keep scheduling timers. */
+  /** A backlog of operations must not push the timers' share of the ring down. */
   private static final int IN_FLIGHT_PER_WAITING_RECORD = 4;
 
+  private static final int MIN_SLOTS_FOR_OPERATIONS = 4;
+  private static final int SLOTS_PER_SLOT_FOR_OPERATIONS = 1024;
+
   private final LongSupplier backlog;
-  private final ReplicatedState state;
+  private final TimerTable timers;
   private final SharedRole sharedRole;
   private final NodeClocks clocks;
   private final ReplicatedClock clock;
   private final TimerTable.DueHandler due;
+  private final int maxInFlight;
+  private final AtomicInteger inFlight = new AtomicInteger();
   private long sequencingEpoch;
   private long applied;
 
-  /** {@code backlog} supplies the number of records that wait in the ring. */
+  /** The number of pending timers at the last poll. */
+  private int pending;
+
+  /** How many timers were added to the table while expired ones had to wait. */
+  private long arrears;
+
+  /**
+   * Creates the feed.
+   *
+   * @param slots the number of slots that clients and timers share.
+   * @param backlog supplies the number of records that wait in the ring.
+   */
   public TimerFeed(
       ProducerQueue queue,
+      int slots,
       LongSupplier backlog,
-      ReplicatedState state,
+      TimerTable timers,
       SharedRole sharedRole,
       NodeClocks clocks) {
     this.backlog = backlog;
-    this.state = state;
+    this.timers = timers;
     this.sharedRole = sharedRole;
     this.clocks = clocks;
     clock = new ReplicatedClock(clocks.wall(), clocks.monotonic().nanoTime());
+    maxInFlight = slots - Math.max(MIN_SLOTS_FOR_OPERATIONS, slots / SLOTS_PER_SLOT_FOR_OPERATIONS);
     UnsafeBuffer deadline = new UnsafeBuffer(new byte[Long.BYTES]);
     due =
         (correlationId, deadlineNs) -> {
@@ -54,28 +74,41 @@ public final class TimerFeed {
   /** Queues expired timers, given the sequence and timestamp of the last applied record. */
   public int poll(long sequence, long timestampNs) {
     long epoch = sharedRole.sequencingEpoch();
-    if (epoch == 0) {
-      sequencingEpoch = 0;
-      return 0;
+    if (epoch != sequencingEpoch && epoch != 0) {
+      timers.rearm();
     }
-    if (epoch != sequencingEpoch) {
-      sequencingEpoch = epoch;
-      state.timers().rearm();
+    sequencingEpoch = epoch;
+    int count = epoch == 0 || timers.size() == 0 ? 0 : queueExpired(sequence, timestampNs);
+    pending = timers.size();
+    if (inFlight.getPlain() != timers.reported()) {
+      inFlight.setRelease(timers.reported());
     }
-    if (state.timers().size() == 0) {
-      return 0;
-    }
+    return count;
+  }
+
+  private int queueExpired(long sequence, long timestampNs) {
+    int growth = Math.max(0, timers.size() - pending);
+    // A poll then takes about as long as the records before it, which bounds the duty cycle.
+    long turn = IN_FLIGHT + 2 * Math.min(sequence - applied + growth, maxInFlight);
     if (sequence != applied) {
       applied = sequence;
       clock.onRecord(timestampNs);
     }
     clock.onTime(clocks.monotonic().nanoTime());
-    return state.timers().pollDue(clock.time(), due, (int) Math.min(LIMIT, room()));
+    int reported = timers.reported();
+    long usual =
+        Math.max(IN_FLIGHT, IN_FLIGHT_PER_WAITING_RECORD * (backlog.getAsLong() - reported));
+    long room = Math.min(usual + arrears + growth, maxInFlight) - reported;
+    int count = timers.pollDue(clock.time(), due, (int) Math.min(turn, room));
+    arrears =
+        count < room && count < turn
+            ? Math.min(arrears, timers.reported())
+            : Math.min(arrears + growth, maxInFlight);
+    return count;
   }
 
-  private long room() {
-    int inFlight = state.timers().reported();
-    long others = backlog.getAsLong() - inFlight;
-    return Math.max(IN_FLIGHT, IN_FLIGHT_PER_WAITING_RECORD * others) - inFlight;
+  /** Returns how many timers are queued or in the ring. Thread-safe. */
+  public int inFlight() {
+    return inFlight.getAcquire();
   }
 }

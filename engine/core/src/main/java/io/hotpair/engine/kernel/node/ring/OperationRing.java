@@ -9,6 +9,7 @@ import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.node.ports.StageTimes;
 import io.hotpair.journal.record.RecordLayout;
 import java.nio.ByteBuffer;
+import java.util.function.IntSupplier;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 import org.agrona.concurrent.NanoClock;
@@ -49,6 +50,7 @@ public final class OperationRing {
   private final int keptFreeOfRecords;
   private final RequestShare requests;
   private final StageSampler sampler;
+  private IntSupplier queuedTimers = () -> 0;
 
   /** Creates a ring with {@code size} slots. The size must be a power of two. */
   public OperationRing(int size, int maxPayloadLength) {
@@ -85,8 +87,8 @@ public final class OperationRing {
   }
 
   /**
-   * Claims a slot for a client's message or a service timer. Returns the slot's position, or {@link
-   * #FULL}.
+   * Claims a slot for a client's message, unless queued timers need it (L6). Returns the slot's
+   * position, or {@link #FULL}.
    *
    * <p>These claims leave a quarter of the ring free, half of it for local requests. While the
    * primary waits for another node to append an Admit or EpochStart record, nothing commits and no
@@ -94,7 +96,16 @@ public final class OperationRing {
    * on the standbys.
    */
   long tryClaimForClient() {
+    return ring.hasAvailableCapacity(keptFree + queuedTimers.getAsInt()) ? tryClaim() : FULL;
+  }
+
+  /** Like {@link #tryClaimForClient}, for the {@link ProducerQueues}, which put timers first. */
+  long tryClaimForProducer() {
     return ring.hasAvailableCapacity(keptFree) ? tryClaim() : FULL;
+  }
+
+  void reserveFor(IntSupplier timers) {
+    queuedTimers = timers;
   }
 
   /** Returns how many slots the clients may fill together. Thread-safe. */
@@ -104,6 +115,10 @@ public final class OperationRing {
 
   /** Returns how many calls to {@link #tryClaimForClient} would succeed now. */
   public long freeForClients() {
+    return Math.max(0, freeForProducers() - queuedTimers.getAsInt());
+  }
+
+  long freeForProducers() {
     return Math.max(0, ring.remainingCapacity() - keptFree + 1);
   }
 
@@ -197,11 +212,6 @@ public final class OperationRing {
   /** Returns the position of the last published slot. Thread-safe. */
   public long lastPublished() {
     return ring.getCursor();
-  }
-
-  /** Returns the number of slots that are published and not yet applied. */
-  public long backlog() {
-    return lastPublished() - applied().get();
   }
 
   /** Returns the maximum payload length of a record. */

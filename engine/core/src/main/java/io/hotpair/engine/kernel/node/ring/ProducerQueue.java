@@ -229,6 +229,11 @@ public final class ProducerQueue {
     }
   }
 
+  /** Returns the number of entries in the queue of timers, which are all equally long. */
+  int timerCount() {
+    return (int) (written.get() - read.get()) / entryLength(Long.BYTES);
+  }
+
   /** Returns the client sequence of the last operation that reached the ring. Thread-safe. */
   public long lastOperationInRing() {
     return lastOperation.get();

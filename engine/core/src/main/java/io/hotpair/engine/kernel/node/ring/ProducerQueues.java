@@ -56,9 +56,10 @@ public final class ProducerQueues {
     this.initialCapacity = initialCapacity;
     this.maxCapacity = Math.max(maxCapacity, ProducerQueue.capacityFor(ring.maxPayloadLength()));
     this.idleQueues = idleQueues;
-    publisher = new SlotPublisher(ring);
-    timers = new ProducerQueue(this, 0, initialCapacity, initialCapacity);
+    publisher = new SlotPublisher(ring, true);
+    timers = new ProducerQueue(this, 0, initialCapacity, maxCapacity);
     timers.isScheduled.set(true); // every poll reads it
+    ring.reserveFor(timers::timerCount);
   }
 
   /** Creates the queue of an in-process session. Thread-safe. */
@@ -66,7 +67,7 @@ public final class ProducerQueues {
     return new ProducerQueue(this, sessionId, initialCapacity, maxCapacity);
   }
 
-  /** Returns the queue for expired timers. It never grows, because timers wait in their table. */
+  /** Returns the queue for expired timers. Its producer limits their share of the ring. */
   public ProducerQueue forTimers() {
     return timers;
   }
@@ -90,9 +91,8 @@ public final class ProducerQueues {
   }
 
   /**
-   * Moves queued records into the ring, and returns how many. Half of the free slots is left for
-   * remote clients. Timers go first, but get at most half of the rest. Call this on the sequencing
-   * thread.
+   * Moves queued records into the ring, and returns how many. Timers go first. Half of the slots
+   * that they leave free is for remote clients. Call this on the sequencing thread.
    */
   public int poll() {
     // Read this first. Whatever was added before a record with such a ticket is then visible too.
@@ -100,10 +100,10 @@ public final class ProducerQueues {
     if (lastTicket == moved.get()) {
       return 0;
     }
+    int count = timers.drain(publisher, lastTicket, (int) ring.freeForProducers());
     int limit = (int) Math.min((ring.freeForClients() + 1) / 2, MAX_PER_CYCLE);
-    int count = timers.drain(publisher, lastTicket, (limit + 1) / 2);
-    if (count < limit) {
-      count += merge(lastTicket, limit - count);
+    if (limit > 0) {
+      count += merge(lastTicket, limit);
     }
     moved.set(moved.get() + count);
     return count;

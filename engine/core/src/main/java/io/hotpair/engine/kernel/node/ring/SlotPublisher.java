@@ -5,6 +5,7 @@ import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.CloseRecord;
 import io.hotpair.engine.kernel.state.LinkMove;
 import io.hotpair.engine.kernel.state.NameRequest;
+import io.hotpair.engine.kernel.state.WindowField;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.service.CloseReason;
@@ -16,6 +17,7 @@ import io.hotpair.journal.sbe.QueryEncoder;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.sbe.RulesEncoder;
 import io.hotpair.journal.sbe.SessionOpenedEncoder;
+import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +32,19 @@ public final class SlotPublisher {
   private final RulesEncoder rules = new RulesEncoder();
   private final SessionOpenedEncoder sessionOpened = new SessionOpenedEncoder();
   private final QueryEncoder query = new QueryEncoder();
+  private final boolean isForProducers;
 
   public SlotPublisher(OperationRing ring) {
+    this(ring, false);
+  }
+
+  SlotPublisher(OperationRing ring, boolean isForProducers) {
     this.ring = ring;
+    this.isForProducers = isForProducers;
+  }
+
+  private long claim() {
+    return isForProducers ? ring.tryClaimForProducer() : ring.tryClaimForClient();
   }
 
   /** Publishes a client's operation for sequencing. */
@@ -62,7 +74,7 @@ public final class SlotPublisher {
       DirectBuffer buffer,
       int offset,
       int length) {
-    long position = ring.tryClaimForClient();
+    long position = claim();
     if (position == OperationRing.FULL) {
       return false;
     }
@@ -72,9 +84,15 @@ public final class SlotPublisher {
     return true;
   }
 
-  /** Publishes a SESSION_OPEN record for sequencing. */
+  /** Publishes a SESSION_OPEN record that states no window. */
   public boolean sessionOpen(long sessionId, int responseStreamId, String responseChannel) {
-    return session(SlotState.UNSEQUENCED, sessionId, 0, responseStreamId, responseChannel);
+    return sessionOpen(sessionId, responseStreamId, responseChannel, WindowField.ABSENT);
+  }
+
+  /** Publishes a SESSION_OPEN record for sequencing. */
+  public boolean sessionOpen(
+      long sessionId, int responseStreamId, String responseChannel, int window) {
+    return session(SlotState.UNSEQUENCED, sessionId, 0, responseStreamId, responseChannel, window);
   }
 
   /**
@@ -83,7 +101,13 @@ public final class SlotPublisher {
    */
   public void refusal(
       long sessionId, RefusalCause cause, int responseStreamId, String responseChannel) {
-    session(SlotState.LOCAL, sessionId, cause.code(), responseStreamId, responseChannel);
+    session(
+        SlotState.LOCAL,
+        sessionId,
+        cause.code(),
+        responseStreamId,
+        responseChannel,
+        WindowField.ABSENT);
   }
 
   private boolean session(
@@ -91,7 +115,8 @@ public final class SlotPublisher {
       long sessionId,
       long clientSequence,
       int responseStreamId,
-      String responseChannel) {
+      String responseChannel,
+      int window) {
     long position = claimFor(state, false);
     if (position == OperationRing.FULL) {
       return false;
@@ -99,12 +124,16 @@ public final class SlotPublisher {
     int length =
         SessionOpenedEncoder.BLOCK_LENGTH
             + SessionOpenedEncoder.responseChannelHeaderLength()
-            + responseChannel.length();
+            + responseChannel.length()
+            + (window == WindowField.ABSENT ? 0 : Integer.BYTES);
     RingSlot slot = claimed(position, RecordKind.SESSION_OPEN, sessionId, clientSequence, length);
     sessionOpened
         .wrap(slot.buffer(), RecordLayout.PAYLOAD_OFFSET)
         .responseStreamId(responseStreamId)
         .responseChannel(responseChannel);
+    if (window != WindowField.ABSENT) {
+      slot.buffer().putInt(sessionOpened.limit(), window, ByteOrder.LITTLE_ENDIAN);
+    }
     slot.state(state);
     ring.publish(position);
     return true;
@@ -115,7 +144,7 @@ public final class SlotPublisher {
    * slot against the quota for clients.
    */
   private long claimFor(SlotState state, boolean isQuery) {
-    return state == SlotState.LOCAL ? ring.tryClaimForRequest(isQuery) : ring.tryClaimForClient();
+    return state == SlotState.LOCAL ? ring.tryClaimForRequest(isQuery) : claim();
   }
 
   /** Publishes a SESSION_CLOSE record for sequencing. */
@@ -130,7 +159,7 @@ public final class SlotPublisher {
    * deadline.
    */
   boolean timer(long correlationId, long deadlineNs) {
-    long position = ring.tryClaimForClient();
+    long position = claim();
     if (position == OperationRing.FULL) {
       return false;
     }
@@ -178,14 +207,17 @@ public final class SlotPublisher {
     return true;
   }
 
-  /** Publishes a record that changes the rules version, and may name the service. */
-  public boolean rules(RuleVersions next, RuleVersions former, byte[] serviceName) {
+  /**
+   * Publishes a record that changes the rules version, and may name the service and the session
+   * window.
+   */
+  public boolean rules(RuleVersions next, RuleVersions former, byte[] serviceName, int window) {
     long position = ring.tryClaim();
     if (position == OperationRing.FULL) {
       return false;
     }
     int length = RulesEncoder.BLOCK_LENGTH + serviceName.length;
-    RingSlot slot = claimed(position, RecordKind.RULES, 0, 0, length);
+    RingSlot slot = claimed(position, RecordKind.RULES, 0, window, length);
     slot.buffer().putBytes(RecordLayout.PAYLOAD_OFFSET + RulesEncoder.BLOCK_LENGTH, serviceName);
     rules
         .wrap(slot.buffer(), RecordLayout.PAYLOAD_OFFSET)

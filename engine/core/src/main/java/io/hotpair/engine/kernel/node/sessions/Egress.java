@@ -55,7 +55,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
     this.sharedRole = sharedRole;
     this.inProcess = inProcess;
     refusedBudget = new RefusedMessages.Budget(clock);
-    configuration.putInt(0, settings.configuration().sessionWindow());
+    // SessionEgress sets the first field, which is the window.
     configuration.putInt(Integer.BYTES, settings.configuration().operationMaxLength());
     configuration.putInt(
         2 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMillis(settings.sessionTimeoutNs()));

@@ -16,6 +16,7 @@ import io.hotpair.engine.kernel.node.ring.SlotState;
 import io.hotpair.engine.kernel.node.ring.WaitingRequests;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.NameRequest;
+import io.hotpair.engine.kernel.state.WindowField;
 import io.hotpair.engine.service.CloseReason;
 import io.hotpair.journal.sbe.QueryEncoder;
 import io.hotpair.journal.sbe.RecordKind;
@@ -65,6 +66,7 @@ public final class IngressFeed {
   private final SharedRole sharedRole;
   private final ClientNotifier notifier;
   private final int maxSessions;
+  private final int window;
   private final StageObserver observer;
   private final Long2LongHashMap lastReceivedNs = new Long2LongHashMap(NEVER);
   private final PendingOperations.Taker pendingTaker = this::sequence;
@@ -99,6 +101,7 @@ public final class IngressFeed {
     this.notifier = notifier;
     pending = new PendingOperations(settings.pendingCapacity(), clientSequences);
     maxSessions = settings.maxSessions();
+    window = settings.configuration().sessionWindow();
     relay = new ClientRelay(protocol, clientSequences, pending, ports.network(), maxSessions);
     observer = ports.events().stages();
     publisher = new SlotPublisher(ring);
@@ -226,7 +229,11 @@ public final class IngressFeed {
       publisher.refusal(sessionId, cause, responseStreamId, responseChannel);
       return true;
     }
-    if (!publisher.sessionOpen(sessionId, responseStreamId, responseChannel)) {
+    int stated =
+        RulesFeature.SESSIONS_KEEP_THEIR_WINDOW.isIn(rules.getAsInt())
+            ? window
+            : WindowField.ABSENT;
+    if (!publisher.sessionOpen(sessionId, responseStreamId, responseChannel, stated)) {
       return false;
     }
     lastReceivedNs.put(sessionId, nowNs);

@@ -10,6 +10,7 @@ import io.hotpair.engine.kernel.state.SendQueue;
 import io.hotpair.engine.kernel.state.Session;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -59,7 +60,9 @@ final class SessionEgress extends SendQueue.Sender {
 
   private final Session session;
   private final AnswerChannel channel;
-  private final DirectBuffer terms;
+
+  /** Shared by all sessions. Read it through {@link #terms()}. */
+  private final MutableDirectBuffer terms;
 
   private final SendQueue queue;
 
@@ -97,7 +100,7 @@ final class SessionEgress extends SendQueue.Sender {
   SessionEgress(
       Session session,
       AnswerChannel channel,
-      DirectBuffer terms,
+      MutableDirectBuffer terms,
       SendQueue queue,
       RefusedMessages.Budget budget) {
     assert session.isRemote() : "only a remote client has a channel";
@@ -123,6 +126,12 @@ final class SessionEgress extends SendQueue.Sender {
         session.responseStreamId() == responseStreamId
             && session.responseChannel().equals(responseChannel);
     return isSame ? channel : null;
+  }
+
+  /** Returns the cluster configuration with this session's own window. */
+  private DirectBuffer terms() {
+    terms.putInt(0, session.window());
+    return terms;
   }
 
   private boolean hasBacklog() {
@@ -272,7 +281,7 @@ final class SessionEgress extends SendQueue.Sender {
 
   void sendBacklogReport() {
     if (!isClosedByService()) {
-      sendOrKeep(Status.SESSION_OPENED, 0, AnswerChannel.BACKLOG, terms, terms.capacity());
+      sendOrKeep(Status.SESSION_OPENED, 0, AnswerChannel.BACKLOG, terms(), terms.capacity());
     }
   }
 
@@ -330,7 +339,7 @@ final class SessionEgress extends SendQueue.Sender {
   private int sendBacklog() {
     int count = 0;
     if (state.isOpenedDue()) {
-      if (needsRetry(send(Status.SESSION_OPENED, 0, 0, terms, terms.capacity()))) {
+      if (needsRetry(send(Status.SESSION_OPENED, 0, 0, terms(), terms.capacity()))) {
         return count;
       }
       become(state.isClosedDue() ? State.CLOSED_DUE : State.OPEN);
@@ -352,8 +361,7 @@ final class SessionEgress extends SendQueue.Sender {
     ReplyCache replies = session.replies();
     if (firstUnsent != 0) {
       // A client that was unreachable for days must not cost a step for each evicted answer.
-      int window = terms.getInt(0);
-      firstUnsent = Math.max(firstUnsent, session.lastClientSequence() - window + 1);
+      firstUnsent = Math.max(firstUnsent, session.lastClientSequence() - session.window() + 1);
     }
     while (firstUnsent != 0 && firstUnsent <= lastDue) {
       if (replies.contains(firstUnsent) && needsRetry(sendCached(Status.OK, firstUnsent))) {

@@ -85,7 +85,7 @@ class EgressTest {
     sharedRole.set(NodeRole.HOT, 0, true, true);
     egress.onOpened(sessions.get(0));
     assertEquals(List.of("SESSION_OPENED 1.0"), sent);
-    assertEquals(List.of(4096, 2048, 30_000, 10_000, 6), told);
+    assertEquals(List.of(WINDOW, 2048, 30_000, 10_000, 6), told);
   }
 
   private void answer(int session, long clientSequence) {

@@ -136,6 +136,11 @@ public final class Focuses {
           detectedBy("links-deliver-everything", Fault.CRASH).kind(RunKind.SYSTEM);
       case RELEASE_WHAT_A_LINK_HAS_RECEIVED ->
           detectedBy("links-hold-their-outputs", Fault.SHORT_RETENTION).kind(RunKind.SYSTEM);
+      case IGNORE_THE_EPOCH_OF_A_CONFIRMATION ->
+          detectedBy("links-hold-their-outputs").kind(RunKind.SYSTEM);
+      case PRUNE_UP_TO_THE_LAST_COPY ->
+          detectedBy("outputs-are-kept", Fault.SHORT_RETENTION)
+              .scenario(Scenarios::joinWithLittleSpace);
       case ANSWER_A_QUESTION_FROM_THE_STATE_AT_HAND ->
           detectedBy("linearizable").scenario(Scenarios::isolateStandby);
       case ANSWER_A_QUERY_BEFORE_THE_NAME_IS_KNOWN ->

@@ -26,4 +26,8 @@ final class LinkBugs {
         ? frame.from(RunParameters.CLUSTER_ID + 1)
         : FrameEdits.linkFollow(frame, (sent, copy) -> copy.startedNs(0));
   }
+
+  static Frame confirmingAnyEpoch(SimNode node, Frame frame) {
+    return FrameEdits.confirm(frame, copy -> copy.numberEpoch(0));
+  }
 }

@@ -41,6 +41,7 @@ public final class Checks {
 
   private final SimRun sim;
   private final ReadinessCheck readiness;
+  private final TimerChecks timers = new TimerChecks();
   private final long[] checkedCommitted;
   private final long[] checkedApplied;
   private final Long2LongHashMap sequencerOf = new Long2LongHashMap(NOBODY);
@@ -229,6 +230,9 @@ public final class Checks {
     if (node.isObserver() != (published.role() == NodeRole.OBSERVER)) {
       throw new Violation("observers-do-not-count", node.name() + " publishes " + published);
     }
+    if (!node.isObserver()) {
+      sim.outgoingLink().ifPresent(link -> link.checkHold(node));
+    }
   }
 
   void afterStep(SimNode node) {
@@ -260,6 +264,7 @@ public final class Checks {
       sim.history().onCommitted(node.name(), sequence, node.disk().digest(sequence));
       if (isNew) {
         sim.history().checkCloseReason(node.name(), node.disk().bytes(sequence));
+        timers.onCommitted(node.disk().bytes(sequence));
       }
       if (isNew && link != null) {
         link.checks().onCommitted(node.disk(), sequence);

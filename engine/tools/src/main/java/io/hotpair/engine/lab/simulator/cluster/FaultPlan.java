@@ -114,6 +114,7 @@ public final class FaultPlan {
     switch (fault) {
       case CRASH -> crash(node);
       case CRASH_INSIDE -> node.armCrash(1 + random.below(60), false);
+      case SHUTDOWN -> node.shutDown();
       case BLINK -> blink();
       case CRASH_ALL -> crashAll();
       case POWER_LOSS -> losePower(node);

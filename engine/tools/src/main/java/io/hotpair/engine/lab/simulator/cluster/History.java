@@ -270,6 +270,11 @@ public final class History {
     }
   }
 
+  /** Returns the last position that any node has pruned, or cannot read. */
+  long releasedPosition() {
+    return releasedPosition;
+  }
+
   /** Checks that retention or corruption explains where a node's output log begins. */
   void onLogStart(String node, long first) {
     if (first > releasedPosition + 1) {

@@ -176,8 +176,17 @@ final class LinkChecks {
 
   /** Checks that the target has stored every output of the link that a node is about to prune. */
   void beforePruning(SimNode node, long upTo) {
+    requireStored(node, 1, upTo, "pruned");
+  }
+
+  /** Checks a release at once, because retention seldom runs before the next confirmation. */
+  void onReleased(SimNode node, long from, long upTo) {
+    requireStored(node, from, Math.min(upTo, node.disk().outputs().last()), "released");
+  }
+
+  private void requireStored(SimNode node, long from, long upTo, String action) {
     SimDisk log = node.disk().outputs();
-    for (long position = log.first(); position <= upTo; position++) {
+    for (long position = Math.max(from, log.first()); position <= upTo; position++) {
       OutputRecord output = log.output(position);
       if (output.stream() != Forwarded.STREAM_ID) {
         continue;
@@ -190,11 +199,13 @@ final class LinkChecks {
             new Violation(
                 HOLD,
                 node.name()
-                    + " prunes output "
+                    + " has "
+                    + action
+                    + " output "
                     + output.number()
                     + ", which the link's target has not stored"));
       }
-      source.count("pruned outputs of links");
+      source.count(action + " outputs of links");
     }
   }
 

@@ -62,6 +62,7 @@ final class NodeProcess {
   private NodeAdapters adapters;
   private EmbeddedClient embedded;
   private long lastAtStart;
+  private int cyclesToShutdown;
 
   NodeProcess(SimRun sim, SimNode node, StorageTasks storage, SimRandom random) {
     this.sim = sim;
@@ -161,6 +162,16 @@ final class NodeProcess {
     } finally {
       timestamps.afterCycle();
     }
+    if (cyclesToShutdown > 0 && --cyclesToShutdown == 0 && sim.faults().isInjecting()) {
+      sim.event(node.name(), "shuts down");
+      sim.checks().afterStep(node);
+      storage.takeLastSnapshot(pipeline);
+      throw new SimulatedCrash(false);
+    }
+  }
+
+  void shutDownAfter(int cycles) {
+    cyclesToShutdown = cycles;
   }
 
   private void runStages() {

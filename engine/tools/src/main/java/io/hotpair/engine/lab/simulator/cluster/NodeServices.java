@@ -40,6 +40,7 @@ final class NodeServices {
         build,
         observer,
         sim.parameters().storage().padding(),
+        sim.parameters().deployment().timersPerOperation(),
         sim.parameters().has(Fault.REJECTED_OPERATION),
         publishing());
   }

@@ -50,6 +50,13 @@ final class RetentionChecks {
     }
   }
 
+  /** Checks that a joining node gives up only outputs that a primary no longer has (J1). */
+  static void beforeMakingRoom(SimRun sim, SimNode node, long upTo) {
+    if (upTo > sim.history().releasedPosition()) {
+      failForOutput(sim, node, upTo + " for a copy that is not installed yet");
+    }
+  }
+
   private static void failForOutput(SimRun sim, SimNode node, String output) {
     sim.fail(new Violation("outputs-are-kept", node.name() + " prunes output " + output));
   }

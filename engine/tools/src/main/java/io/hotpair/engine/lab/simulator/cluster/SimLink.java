@@ -29,6 +29,7 @@ public final class SimLink {
   private final Map<Integer, LinkHost> hosts = new HashMap<>();
 
   private final Map<SimNode, LinkHolds> holds = new HashMap<>();
+  private final Map<SimNode, Long> heldFrom = new HashMap<>();
   private long sourceId = RunParameters.CLUSTER_ID;
 
   SimLink(SimRun source, SimRun target, SimRandom random) {
@@ -53,7 +54,15 @@ public final class SimLink {
   LinkHolds newHolds(SimNode node) {
     LinkHolds created = new LinkHolds(List.of(HOLD_NAME));
     holds.put(node, created);
+    heldFrom.put(node, created.heldFrom());
     return created;
+  }
+
+  /** Call this after each step of a source's node. */
+  void checkHold(SimNode node) {
+    long now = holds.get(node).heldFrom();
+    long before = heldFrom.put(node, now);
+    checks.onReleased(node, before, now - 1);
   }
 
   /** Returns whether no member of the source holds an output for this link. */

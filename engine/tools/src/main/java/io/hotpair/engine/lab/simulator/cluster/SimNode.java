@@ -174,6 +174,9 @@ public final class SimNode {
   private void onStarted() {
     isUp = true;
     exits.onLaunched();
+    if (sim.faults().isInjecting() && sim.parameters().has(Fault.SHUTDOWN) && random.happens(0.2)) {
+      process.shutDownAfter(1 + random.below(60)); // often during the replay
+    }
     sim.checks().onStart(this);
     sim.event(name, "starts, journal from # to #", disk.first(), disk.last());
     nextNs = localNs() + random.about(sim.parameters().stepNs());
@@ -302,6 +305,13 @@ public final class SimNode {
   void upgrade() {
     if (services.upgrade() && isUp) {
       crash(false, random.about(sim.parameters().meanDownNs()));
+    }
+  }
+
+  /** Shuts the process down cleanly, after its next duty cycle. */
+  void shutDown() {
+    if (isUp) {
+      process.shutDownAfter(1);
     }
   }
 

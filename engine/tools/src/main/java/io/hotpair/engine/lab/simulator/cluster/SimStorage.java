@@ -29,15 +29,27 @@ final class SimStorage implements StoragePort {
   private final SimDisk disk;
   private final SimPeerSearch search;
   private final Disk files;
+  private final ProofChecks proofs;
+  private boolean isOnSnapshotThread;
   private boolean hasFailed;
   private boolean wasLow;
 
+  /** The log of the outputs that a catch-up has copied last, or null. */
+  private SimDisk copies;
+
   /** The JVM's real heap would make a run depend on the garbage collector. */
-  static final Heap HEAP = new EmptyHeap(Integer.MAX_VALUE, 0, 0);
+  static final Heap HEAP = new FixedHeap(Integer.MAX_VALUE, 0, 0, 0);
 
-  private record EmptyHeap(long maxBytes, long usedBytes, long retainedBytes) implements Heap {}
+  private static final Heap SMALL_HEAP = new FixedHeap(Integer.MAX_VALUE, 0, 0, 1);
 
-  SimStorage(SimRun sim, SimNode node, SimPeerSearch search) {
+  /** Enough for a snapshot and a join, but so little that a joining node makes room. */
+  private static final long NEARLY_FULL_BYTES = 600 << 20;
+
+  private record FixedHeap(long maxBytes, long usedBytes, long retainedBytes, double directShare)
+      implements Heap {}
+
+  SimStorage(SimRun sim, SimNode node, SimPeerSearch search, ProofChecks proofs) {
+    this.proofs = proofs;
     this.sim = sim;
     this.node = node;
     this.search = search;
@@ -62,7 +74,23 @@ final class SimStorage implements StoragePort {
   private long freeBytes() {
     boolean isLow = node.isUp() && node.pipeline().sharedRole().isIntakeStopped();
     wasLow |= isLow;
-    return isLow ? 1 : Long.MAX_VALUE;
+    if (isLow) {
+      return 1;
+    }
+    return disk.isNearlyFull() ? NEARLY_FULL_BYTES : Long.MAX_VALUE;
+  }
+
+  void onSnapshotThread(Runnable work) {
+    isOnSnapshotThread = true;
+    try {
+      work.run();
+    } finally {
+      isOnSnapshotThread = false;
+    }
+  }
+
+  boolean isOnSnapshotThread() {
+    return isOnSnapshotThread;
   }
 
   /** Returns whether the disk has failed or has been low on space since the launch. */
@@ -77,7 +105,7 @@ final class SimStorage implements StoragePort {
 
   @Override
   public Heap heap() {
-    return HEAP;
+    return proofs.isHeapSmall() ? SMALL_HEAP : HEAP;
   }
 
   @Override
@@ -106,6 +134,7 @@ final class SimStorage implements StoragePort {
   public SegmentedJournal openOutputLog(Path directory) {
     node.points().requireAlive();
     SimDisk log = disk.log(directory);
+    copies = log == disk.outputs() ? copies : log;
     return new SimJournal(
         log, node.points(), sim.parameters().storage().outputs().segmentBytes(), new OfLog(log));
   }
@@ -150,6 +179,7 @@ final class SimStorage implements StoragePort {
 
     @Override
     public void onPruning(long upTo) {
+      proofs.requirePass("prunes its journal");
       sim.checks().afterStep(node); // the history must see each committed record
     }
 
@@ -193,6 +223,18 @@ final class SimStorage implements StoragePort {
     }
 
     @Override
+    public long pruningLimit(long requested) {
+      boolean isMakingRoom = isOnSnapshotThread && log == disk.outputs();
+      return isMakingRoom && sim.injector().injects(InjectedBug.PRUNE_UP_TO_THE_LAST_COPY)
+          ? Math.max(requested, lastCopy())
+          : requested;
+    }
+
+    private long lastCopy() {
+      return copies == null ? 0 : copies.last();
+    }
+
+    @Override
     public void onPruned() {
       if (log != disk.outputs()) {
         RestartCheck.run(sim, node, "pruning copied outputs");
@@ -215,9 +257,12 @@ final class SimStorage implements StoragePort {
         return; // these are copies, which the output log has taken over
       }
       StorageChecks.beforePruning(sim, node, upTo);
+      if (isOnSnapshotThread) {
+        RetentionChecks.beforeMakingRoom(sim, node, upTo);
+      }
       sim.history().onOutputsReleased(log, upTo);
       sim.event(node.name(), "prunes its outputs up to #", upTo);
-      if (!wasLow) { // a catch-up may delete further outputs to make room
+      if (!wasLow && !disk.isNearlyFull()) { // a catch-up may delete further outputs to make room
         RetentionChecks.beforePruningOutputs(sim, node, upTo);
       }
       sim.count("pruned output segments");

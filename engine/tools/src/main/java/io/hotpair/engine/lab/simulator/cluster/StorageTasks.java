@@ -5,6 +5,7 @@ import io.hotpair.engine.internal.adapter.AdapterLog;
 import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
 import io.hotpair.engine.internal.snapshot.OperationSkipper;
 import io.hotpair.engine.internal.snapshot.SnapshotManager;
+import io.hotpair.engine.internal.snapshot.SnapshotProof;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.storage.NodeOutputs;
 import io.hotpair.engine.internal.storage.NodeStorage;
@@ -16,9 +17,7 @@ import io.hotpair.engine.kernel.node.NodeSetup;
 import io.hotpair.engine.kernel.node.membership.RepairTrigger;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.kernel.state.SnapshotException;
-import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.Violation;
-import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.lab.simulator.plan.StorageParameters;
 import io.hotpair.engine.lab.simulator.service.SimService;
@@ -41,21 +40,17 @@ final class StorageTasks {
   private final SimNode node;
   private final SimStorage port;
   private final StoragePlan plan;
-  private final boolean hasFaultySnapshots;
+  private final ProofChecks proofs;
   private NodeStorage files;
   private NodeOutputs outputs;
   private RepairTrigger trigger;
   private boolean hasUnusableSnapshot;
-  private boolean hasProvenSnapshots;
 
   StorageTasks(SimRun sim, SimNode node, SimPeerSearch search) {
     this.sim = sim;
     this.node = node;
-    port = new SimStorage(sim, node, search);
-    hasFaultySnapshots =
-        sim.parameters().has(Fault.FAULTY_SNAPSHOTS)
-            && !sim.userService().isPresent()
-            && Mix.of(node.id(), sim.nowNs()) % 2 == 0;
+    proofs = new ProofChecks(sim, node);
+    port = new SimStorage(sim, node, search, proofs);
     StorageParameters drawn = sim.parameters().storage();
     plan =
         new StoragePlan(
@@ -71,8 +66,8 @@ final class StorageTasks {
 
   private ReplicatedService newService() {
     ReplicatedService service = node.newService();
-    if (hasFaultySnapshots) {
-      ((SimService) service).spoilSnapshots();
+    if (port.isOnSnapshotThread()) {
+      proofs.spoil(service);
     }
     return service;
   }
@@ -110,7 +105,11 @@ final class StorageTasks {
   }
 
   void runSnapshotThread() {
-    files.snapshots().doWork();
+    port.onSnapshotThread(files.snapshots()::doWork);
+  }
+
+  void takeLastSnapshot(Node pipeline) {
+    files.snapshots().takeLast(pipeline);
   }
 
   void requestSnapshot() {
@@ -181,11 +180,10 @@ final class StorageTasks {
               new Violation(
                   "snapshots-are-history", node.name() + " has a snapshot of unsynced records"));
         }
-        if (hasFaultySnapshots || !hasProvenSnapshots) {
-          fail("snapshots-are-proven", new Object[] {name, keyValues[1]});
-        }
+        proofs.requirePass("stores a snapshot");
       }
-      case "snapshotProven" -> hasProvenSnapshots = true;
+      case "snapshotProofState" ->
+          proofs.onTransition(SnapshotProof.State.valueOf((String) keyValues[3]));
       case "repairing" -> sim.count("repairs from the peer");
       case "historyGivenUp" -> sim.count("journals set aside");
       case "snapshotSkipped" -> hasUnusableSnapshot = true;
@@ -195,9 +193,7 @@ final class StorageTasks {
         }
       }
       case "snapshotFailed", "storageTaskFailed" -> {
-        if (hasFaultySnapshots && name.equals("snapshotFailed")) {
-          sim.count("failed snapshot proofs");
-        } else if (!hasFault()) {
+        if (!hasFault() && !(name.equals("snapshotFailed") && proofs.explainsFailure())) {
           fail("storage-tasks-succeed", keyValues);
         }
       }

@@ -22,6 +22,7 @@ import io.hotpair.transport.sbe.AnswerDecoder;
 import io.hotpair.transport.sbe.AnswerEncoder;
 import io.hotpair.transport.sbe.AnswerStatus;
 import io.hotpair.transport.sbe.CatchUpDecoder;
+import io.hotpair.transport.sbe.ConfirmEncoder;
 import io.hotpair.transport.sbe.FollowDecoder;
 import io.hotpair.transport.sbe.FollowEncoder;
 import io.hotpair.transport.sbe.HeartbeatDecoder;
@@ -99,6 +100,15 @@ public final class FrameEdits {
     if (sent.startedNs() == LinkHolds.CONFIRMING) {
       edit.accept(sent, new FollowEncoder().wrap(copy.buffer(), BODY));
     }
+    return copy;
+  }
+
+  public static Frame confirm(Frame frame, Consumer<ConfirmEncoder> edit) {
+    if (!frame.is(ConfirmEncoder.TEMPLATE_ID)) {
+      return frame;
+    }
+    Frame copy = frame.copy();
+    edit.accept(new ConfirmEncoder().wrap(copy.buffer(), BODY));
     return copy;
   }
 

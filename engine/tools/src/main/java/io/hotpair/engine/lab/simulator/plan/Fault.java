@@ -128,10 +128,15 @@ public enum Fault {
 
   /** Clients break the rules of their API, for example with an operation that is too long. */
   API_MISUSE,
-  /** Some launches of a node run a build that does not restore its own snapshots. */
+  /**
+   * Some launches of a node run a build that does not restore its own snapshots, or lack the memory
+   * for a proof.
+   */
   FAULTY_SNAPSHOTS,
   /** A node pauses inside a duty cycle, just after it has read its clock. */
-  PAUSE;
+  PAUSE,
+  /** A node shuts down cleanly, often during its replay, and restarts. */
+  SHUTDOWN;
 
   /** Returns a new set that contains every kind of fault. */
   public static Set<Fault> all() {

@@ -142,6 +142,8 @@ public enum InjectedBug {
   FORGET_TO_FORCE_COPIED_OUTPUTS("J1"),
   /** The journal is pruned up to the newest snapshot, so the older snapshots are useless. */
   PRUNE_TO_THE_NEWEST_SNAPSHOT("retention"),
+  /** A joining node makes room by deleting outputs whose copies are not installed yet (J1). */
+  PRUNE_UP_TO_THE_LAST_COPY("J1"),
   /** Two outputs of a stream have the same number (O1). */
   GIVE_AN_OUTPUTS_NUMBER_TWICE("O1"),
   /** A subscriber processes every node's copy of an output (O3). */
@@ -154,6 +156,8 @@ public enum InjectedBug {
   SUBSCRIBE_A_LINK_WITHOUT_ITS_EPOCH("K1"),
   /** A source releases the outputs that a link's target has merely received (K2). */
   RELEASE_WHAT_A_LINK_HAS_RECEIVED("K2"),
+  /** A source releases outputs by their numbers, even if the target has a lost history's (K2). */
+  IGNORE_THE_EPOCH_OF_A_CONFIRMATION("K2"),
   /** A linearizable query is answered without being ordered among the operations. */
   ANSWER_A_QUESTION_FROM_THE_STATE_AT_HAND("linearizable reads"),
   /**

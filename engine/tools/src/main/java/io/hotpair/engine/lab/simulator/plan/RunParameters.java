@@ -114,7 +114,8 @@ public final class RunParameters {
     double share = isFocused ? 1 : random.between(0.1, 0.7);
     long frequencyNs = random.scaled(25 * MS, isFocused ? 80 * MS : 250 * MS);
     for (Fault fault :
-        EnumSet.complementOf(EnumSet.of(Fault.MIXED_WIRE, Fault.FAULTY_SNAPSHOTS, Fault.PAUSE))) {
+        EnumSet.complementOf(
+            EnumSet.of(Fault.MIXED_WIRE, Fault.FAULTY_SNAPSHOTS, Fault.PAUSE, Fault.SHUTDOWN))) {
       draw(
           fault,
           allowed,
@@ -165,6 +166,7 @@ public final class RunParameters {
     }
     draw(Fault.FAULTY_SNAPSHOTS, allowed, isFocused ? 0 : 0.15, frequencyNs, random);
     draw(Fault.PAUSE, allowed, isFocused ? 0 : share, frequencyNs / 4, random);
+    draw(Fault.SHUTDOWN, allowed, share, frequencyNs, random);
   }
 
   /** Every real cluster prunes its logs sooner or later, so most runs should. */

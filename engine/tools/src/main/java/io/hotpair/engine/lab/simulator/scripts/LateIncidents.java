@@ -38,6 +38,7 @@ public final class LateIncidents {
       case 6 -> limitClients();
       case 7, 8 -> loseLastMember();
       case 9, 10 -> StandingBacklog.run(sim, random);
+      case 11, 12, 13 -> CrampedJoin.run(sim, random);
       default -> {
         if (sim.parameters().deployment().isVolumeSingle()) {
           moveVolume();

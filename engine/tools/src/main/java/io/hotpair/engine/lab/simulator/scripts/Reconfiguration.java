@@ -3,6 +3,7 @@ package io.hotpair.engine.lab.simulator.scripts;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
 import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.lab.simulator.cluster.ClientProcess;
 import io.hotpair.engine.lab.simulator.cluster.SimNode;
 import io.hotpair.engine.lab.simulator.cluster.SimRun;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
@@ -40,12 +41,16 @@ final class Reconfiguration {
     first.restartWith(next);
     requireRefusal(List.of(first), name);
     restartAll(next);
+    if (setting == 1) {
+      random.oneOf(sim.clients()).close();
+    }
     serve();
 
-    if (setting == 1) {
-      // A client keeps its session's window, and a smaller cache could not repeat all its answers.
-      List.of(sim.clients()).forEach(client -> client.crash(0));
-    }
+    // Sessions that have opened meanwhile keep the larger window, and must get all their answers.
+    List<ClientProcess> clients = List.of(sim.clients());
+    clients.forEach(client -> client.flood(setting == 1));
+    sim.runFor(random.scaled(1_000_000, 50_000_000));
+    clients.forEach(client -> client.flood(false));
     restartAll(old);
     if (setting == 0) {
       requireRefusal(members, "journals may contain operations of that length");

@@ -445,4 +445,10 @@ public final class Scenarios {
       sim.runFor(FINE_STEP_NS);
     }
   }
+
+  /** A standby joins by a snapshot, and makes room on its disk. */
+  public void joinWithLittleSpace() {
+    sim.requireRecovery();
+    CrampedJoin.run(sim, random);
+  }
 }

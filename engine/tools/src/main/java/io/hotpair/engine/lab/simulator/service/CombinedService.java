@@ -5,6 +5,7 @@ import io.hotpair.engine.service.CloseReason;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.engine.service.SkippedEvent;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import org.agrona.DirectBuffer;
@@ -103,6 +104,11 @@ public final class CombinedService implements ReplicatedService {
   @Override
   public void onSessionNamed(long sessionId, String name, long timestampNs) {
     own.onSessionNamed(sessionId, name, timestampNs);
+  }
+
+  @Override
+  public void onSkipped(SkippedEvent event) {
+    own.onSkipped(event);
   }
 
   @Override

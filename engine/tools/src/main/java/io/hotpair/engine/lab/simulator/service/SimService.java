@@ -10,6 +10,7 @@ import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.engine.service.SkippedEvent;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import java.nio.ByteBuffer;
@@ -55,7 +56,7 @@ public final class SimService implements ReplicatedService {
   /** The key of an operation that throws, and that the service then rejects. */
   public static final int REJECTED = -1;
 
-  /** The key of an operation that throws {@link Poisoned}. */
+  /** The key of an operation that throws {@link Poisoned}, or whose timer or session does. */
   public static final int POISON = -2;
 
   /** A query of 1 to this many bytes fails, in another way for each length. */
@@ -83,11 +84,11 @@ public final class SimService implements ReplicatedService {
   private static final int CLOSING_ONE_IN = 307;
   private static final int FAULTY_FORWARD_ONE_IN = 401;
   private static final int MAX_HOPS = 2;
-  private static final long TIMER_NS = 3_000_000;
 
   private final int build;
   private final Observer observer;
   private final int padding;
+  private final int timersPerOperation;
   private final boolean isRejecting;
   private final Publishing publishing;
   private final boolean hasOutputs;
@@ -102,6 +103,11 @@ public final class SimService implements ReplicatedService {
   private int rulesInForce = 1;
   private long flippedBits;
   private long bitsLostInSnapshots;
+  private boolean isFillingHeap;
+  private int digestsToFullHeap;
+
+  /** The session whose end throws. That happens in the record that sets this field. */
+  private long poisonedSession;
 
   /** Is notified of every applied operation. */
   @FunctionalInterface
@@ -109,27 +115,34 @@ public final class SimService implements ReplicatedService {
     void onApplied(Operation operation, long stateHash);
   }
 
-  /** Stops the node, until an operator has skipped the operation. */
+  /** Stops the node, until an operator has skipped the call. */
   public static final class Poisoned extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     Poisoned() {
-      super("a poisoned operation");
+      super("a poisoned call");
     }
   }
 
   /**
    * Creates a service whose version is {@code build}, with {@code padding} extra bytes in its
-   * snapshots. If {@code isRejecting}, it answers exceptions with a rejection.
+   * snapshots. If {@code isRejecting}, it answers exceptions with a rejection. If {@code
+   * timersPerOperation} is 0, only some operations schedule a timer.
    */
   public SimService(
-      int build, Observer observer, int padding, boolean isRejecting, Publishing publishing) {
+      int build,
+      Observer observer,
+      int padding,
+      int timersPerOperation,
+      boolean isRejecting,
+      Publishing publishing) {
     this.publishing = publishing;
     hasOutputs = publishing.hasOutputs();
     this.isRejecting = isRejecting;
     this.build = build;
     this.observer = observer;
     this.padding = padding;
+    this.timersPerOperation = timersPerOperation;
   }
 
   @Override
@@ -158,7 +171,7 @@ public final class SimService implements ReplicatedService {
     time(operation.timestampNs());
     long key = operation.buffer().getLong(operation.offset() + 16, ByteOrder.LITTLE_ENDIAN);
     long value = operation.buffer().getLong(operation.offset() + 24, ByteOrder.LITTLE_ENDIAN);
-    if (key == POISON) {
+    if (key == POISON && !poisonLaterCall(operation, value)) {
       observer.onApplied(operation, hash);
       throw new Poisoned();
     }
@@ -175,10 +188,12 @@ public final class SimService implements ReplicatedService {
     hash = Mix.of(hash, operation.sessionId() + operation.clientSequence());
     hash = Mix.of(hash, operation.buffer(), operation.offset(), operation.length());
     hash = Mix.of(hash, context.link(operation.sessionId()).hashCode());
-    if (value % 5 == 0) {
-      context.scheduleTimer(operation.sequence(), operation.timestampNs() + TIMER_NS);
-    } else if (value % 17 == 0) {
-      hash = Mix.of(hash, context.cancelTimer(operation.sequence() - 1) ? 1 : 0);
+    for (int i = 0; i < Math.max(timersPerOperation, value % 5 == 0 ? 1 : 0); i++) {
+      context.scheduleTimer(
+          SimTimers.id(operation.sequence(), i), operation.timestampNs() + SimTimers.DELAY_NS);
+    }
+    if (value % 17 == 0) {
+      hash = Mix.of(hash, context.cancelTimer(SimTimers.id(operation.sequence() - 1, 0)) ? 1 : 0);
     }
     onTimerRequest(index, key / KEYS, value >>> 8, operation.timestampNs());
     if (rulesInForce >= FIRST_BUILD) {
@@ -209,6 +224,26 @@ public final class SimService implements ReplicatedService {
       return value % 2 == 0 ? MAX_ANSWER_LENGTH + 1 : -1;
     }
     return value % 59 == 1 ? 2 * ReplyCache.SHORT : 3 * Long.BYTES;
+  }
+
+  /** Makes a timer or the end of the session throw. Returns false if the operation must throw. */
+  private boolean poisonLaterCall(Operation operation, long value) {
+    int choice = Math.floorMod(value, 4);
+    if (choice == 0) {
+      context.scheduleTimer(SimTimers.POISONED, operation.timestampNs());
+    } else if (choice == 1 && context.closeSession(operation.sessionId())) {
+      poisonedSession = operation.sessionId();
+    }
+    return choice <= 1;
+  }
+
+  @Override
+  public void onSkipped(SkippedEvent event) {
+    time(event.timestampNs());
+    hash = Mix.of(Mix.of(hash, event.kind().ordinal()), event.id());
+    if (hash % 3 == 0) {
+      throw new Poisoned();
+    }
   }
 
   private void forward(Operation operation, long hops) {
@@ -307,7 +342,7 @@ public final class SimService implements ReplicatedService {
       }
       deadlines[index] = 0;
     } else if (request > 1 && request <= TIMER_REQUESTS) {
-      deadlines[index] = nowNs + Long.remainderUnsigned(value, 4 * TIMER_NS);
+      deadlines[index] = nowNs + Long.remainderUnsigned(value, 4 * SimTimers.DELAY_NS);
       context.scheduleTimer(-index, deadlines[index]);
     }
   }
@@ -322,6 +357,9 @@ public final class SimService implements ReplicatedService {
   @Override
   public void onTimer(long correlationId, long nowNs) {
     time(nowNs);
+    if (correlationId == SimTimers.POISONED) {
+      throw new Poisoned();
+    }
     if (correlationId <= 0) {
       int index = (int) -correlationId;
       boolean isEarly = nowNs < deadlines[index] && rulesInForce >= FIRST_BUILD;
@@ -351,6 +389,9 @@ public final class SimService implements ReplicatedService {
 
   @Override
   public void onSessionClose(long sessionId, long nowNs, CloseReason reason) {
+    if (sessionId == poisonedSession) {
+      throw new Poisoned();
+    }
     onSessionClose(sessionId, nowNs);
     addSender(sessionId);
     hash = Mix.of(hash, reason.ordinal());
@@ -373,6 +414,9 @@ public final class SimService implements ReplicatedService {
 
   @Override
   public long digest() {
+    if (digestsToFullHeap > 0 && --digestsToFullHeap == 0) {
+      throw new OutOfMemoryError("a simulated full heap");
+    }
     return hash ^ flippedBits;
   }
 
@@ -384,6 +428,11 @@ public final class SimService implements ReplicatedService {
   /** Makes this instance write snapshots that restore to another state. */
   public void spoilSnapshots() {
     bitsLostInSnapshots = 1;
+  }
+
+  /** Makes this instance run out of memory just after a restore, as a misread length does. */
+  public void fillHeapAfterRestore() {
+    isFillingHeap = true;
   }
 
   @Override
@@ -403,6 +452,7 @@ public final class SimService implements ReplicatedService {
   @Override
   public void readSnapshot(SnapshotInput input) {
     input.poll(this::onFrame);
+    digestsToFullHeap = isFillingHeap ? 2 : 0; // the restore itself reads the first
   }
 
   private void onFrame(DirectBuffer frame, int offset, int length) {

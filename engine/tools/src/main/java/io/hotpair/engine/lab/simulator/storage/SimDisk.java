@@ -47,6 +47,7 @@ public final class SimDisk {
   private final SimStoredRegister kept = new SimStoredRegister();
   private SimDisk outputs;
   private SkipTable skips = SkipTable.NONE;
+  private boolean isNearlyFull;
   private EpochTable before = new EpochTable();
   private long first = 1;
   private UnforcedCut cut;
@@ -549,6 +550,15 @@ public final class SimDisk {
   /** Draws whether the next read or write fails. */
   public boolean fails() {
     return random.happens(errorRate);
+  }
+
+  public boolean isNearlyFull() {
+    return isNearlyFull;
+  }
+
+  /** Leaves so little space that a joining node must make room. There is no repair. */
+  public void fillNearly() {
+    isNearlyFull = true;
   }
 
   public boolean isFull() {
