@@ -9,6 +9,7 @@ import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.NewOrderSingle;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.OrderCancelReplaceRequest;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.OrderCancelRequest;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.Account;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgSeqNum;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgType;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.SenderCompID;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.SendingTime;
@@ -20,6 +21,7 @@ import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.engine.service.SkippedEvent;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.fix.FixOperation.Kind;
@@ -51,6 +53,9 @@ public final class FixService implements ReplicatedService {
 
   /** The first service version with resets, expiry, and the checks of {@link MessageChecks}. */
   private static final int RESETS = 5;
+
+  /** The first service version that rejects a skipped message. */
+  private static final int SKIPS = 6;
 
   private static final int MAX_FIELDS = 64;
 
@@ -110,6 +115,7 @@ public final class FixService implements ReplicatedService {
   private boolean isFix44;
   private boolean isStrict;
   private boolean hasResets;
+  private boolean rejectsSkips;
   private Kind lastKind;
   private OrderRules orderRules;
 
@@ -126,7 +132,7 @@ public final class FixService implements ReplicatedService {
 
   @Override
   public int rulesVersion() {
-    return RESETS;
+    return SKIPS;
   }
 
   @Override
@@ -144,6 +150,7 @@ public final class FixService implements ReplicatedService {
     isFix44 = version >= FIX_44;
     isStrict = version >= STRICT;
     hasResets = version >= RESETS;
+    rejectsSkips = version >= SKIPS;
     rules.resets(hasResets);
     rejections.resets(hasResets);
     rules.fix44(isFix44);
@@ -205,6 +212,41 @@ public final class FixService implements ReplicatedService {
           onMessage(session, operation, kind, defect(kind == Kind.TOO_LONG ? Form.TOO_LONG : form));
     }
     return 0;
+  }
+
+  /**
+   * Rejects a skipped message, which uses up its MsgSeqNum. The session would otherwise request the
+   * message again, and stop the nodes again. After a skipped timer, the next operation expires the
+   * orders.
+   */
+  @Override
+  public void onSkipped(SkippedEvent event) {
+    Operation operation = event.operation();
+    if (!rejectsSkips
+        || operation == null
+        || !FixOperation.isGatewayOperation(
+            operation.buffer(), operation.offset(), operation.length(), lastKind)) {
+      return;
+    }
+    DirectBuffer buffer = operation.buffer();
+    int offset = operation.offset();
+    Kind kind = FixOperation.kind(buffer, offset);
+    FixSession session = sessions.of(FixOperation.owner(buffer, offset));
+    if ((kind != Kind.MESSAGE && kind != Kind.TOO_LONG && kind != Kind.MISADDRESSED)
+        || session == null
+        || session.connection != FixOperation.connection(buffer, offset)
+        || !session.isLoggedOn) {
+      return;
+    }
+    read(buffer, offset + FixOperation.TEXT, operation.length());
+    if (Fields.integerOrNone(message, MsgSeqNum) == session.next
+        && !Fields.isInResetMode(message)) {
+      session.next++;
+      rejections.reject(
+          session,
+          message,
+          new Refusal(0, Other, "an operator has skipped this message, so it had no effect"));
+    }
   }
 
   /** Returns the session with the given owner id, or null. */

@@ -9,6 +9,7 @@ import io.hotpair.fix.FixOperation.Kind;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.RecordLayout;
+import io.hotpair.journal.record.SkipTable;
 import io.hotpair.journal.sbe.OutputEncoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -91,6 +92,12 @@ final class FixServiceDriver implements AnswerOutput {
     state.at(1, sequence, nowNs);
     due.forEach(id -> state.onTimer(id, nowNs));
     return !due.isEmpty();
+  }
+
+  /** Makes the next operation one that an operator has skipped. */
+  void skipNext() {
+    SkipTable skips = new SkipTable(List.of(new SkipTable.Skip(1, sequence + 1)));
+    state.skipping(() -> skips);
   }
 
   /** Advances replicated time. */
