@@ -44,6 +44,10 @@ final class LinkOperator {
     return nextNs;
   }
 
+  void delay(long forNs) {
+    nextNs = target.nowNs() + forNs;
+  }
+
   void step() {
     boolean isSlow = moves < SLOW_MOVES && target.faults().isInjecting();
     nextNs = target.nowNs() + random.about(isSlow ? SLOW_PAUSE_NS : PROMPT_PAUSE_NS);

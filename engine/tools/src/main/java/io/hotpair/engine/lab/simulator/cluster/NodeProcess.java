@@ -219,7 +219,9 @@ final class NodeProcess {
     for (long turns = node.threads().outputTurns(sim.nowNs(), usualTurns); turns > 0; turns--) {
       storage.runOutputThread();
     }
-    if (random.happens(share) && node.threads().isTakingSnapshots(sim.nowNs())) {
+    // Making room matters only in the few steps during which a copy is incomplete.
+    boolean hasTurn = random.happens(share) || node.disk().isNearlyFull();
+    if (hasTurn && node.threads().isTakingSnapshots(sim.nowNs())) {
       storage.runSnapshotThread();
     }
     storage.stopIfRepairIsDue();

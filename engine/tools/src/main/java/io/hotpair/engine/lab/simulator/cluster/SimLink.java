@@ -102,6 +102,11 @@ public final class SimLink {
     source.event("operator", "replaces the cluster with one of lineage #", lineage);
   }
 
+  /** Keeps the operator from resuming the link for a while. */
+  public void delayOperator(long forNs) {
+    operator.delay(forNs);
+  }
+
   /** Returns the cluster id that the target sees. */
   long sourceId() {
     return sourceId;

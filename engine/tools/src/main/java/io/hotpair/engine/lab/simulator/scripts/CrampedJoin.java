@@ -13,16 +13,23 @@ import java.util.List;
  */
 final class CrampedJoin {
   private static final int OPERATIONS = 5;
+
+  /** So many operations that the snapshot thread runs while their outputs are being copied. */
+  private static final int LONG_COPY = 150;
+
   private static final int MAX_ROUNDS = 40;
   private static final long ROUND_NS = 60_000_000;
 
   private CrampedJoin() {}
 
   static void run(SimRun sim, SimRandom random) {
+    random.oneOf(sim.clients()).offerMore(LONG_COPY);
+    sim.requireRecovery();
     View view = sim.watchdog().view();
     List<SimNode> members = view.members().stream().map(sim::processOf).toList();
     SimNode joiner =
         random.oneOf(members.stream().filter(it -> it.id() != view.primaryId()).toList());
+
     joiner.takeSnapshot(); // a replay would write the corrupt output again
     sim.runFor(ROUND_NS);
     joiner.end();
@@ -40,7 +47,15 @@ final class CrampedJoin {
       members.forEach(SimNode::takeSnapshot);
       sim.runFor(ROUND_NS);
     }
+    // A node that hears the watchdog would give up its log for a repair, instead of copying.
+    members.forEach(member -> sim.network().cut(member.endpoint(), joiner.endpoint(), true));
     joiner.revive();
+    sim.runFor(ROUND_NS);
+    sim.watchdogs().forEach(it -> sim.network().cut(it.endpoint(), joiner.endpoint(), true));
+    sim.runFor(ROUND_NS);
+    members.forEach(member -> sim.network().reconnect(member.endpoint(), joiner.endpoint()));
+    sim.runFor(2 * ROUND_NS);
+    sim.watchdogs().forEach(it -> sim.network().reconnect(it.endpoint(), joiner.endpoint()));
     sim.requireRecovery();
   }
 }

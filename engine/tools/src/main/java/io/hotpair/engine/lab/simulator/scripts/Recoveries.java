@@ -72,6 +72,19 @@ public final class Recoveries {
       case 6 -> new Blackout(sim).run();
       default -> promoteStaleNode();
     }
+    bringBack();
+  }
+
+  /** Loses whatever the cluster commits during an action. Only one node serves afterwards. */
+  void loseResultsOf(Runnable action) {
+    SimNode chosen = someNode();
+    takeOut(chosen);
+    action.run();
+    loseAllBut(chosen);
+    promote(chosen, restartOneWatchdog(false));
+  }
+
+  void bringBack() {
     while (!returns.isEmpty()) {
       returns.remove(random.below(returns.size())).run();
       pause();

@@ -448,7 +448,8 @@ public final class Scenarios {
 
   /** A standby joins by a snapshot, and makes room on its disk. */
   public void joinWithLittleSpace() {
-    sim.requireRecovery();
+    sim.endFaultPhase();
+    sim.heal();
     CrampedJoin.run(sim, random);
   }
 }

@@ -20,6 +20,11 @@ public final class Systems {
   /** Several of these exceed the second after which a subscriber reports its position. */
   private static final long MEAN_OUTAGE_NS = 400_000_000;
 
+  /** A little longer than the interval between a link's confirmations. */
+  private static final long CONFIRMATION_NS = 1_200_000_000;
+
+  private static final int LOST_OPERATIONS = 20;
+
   private final SimSystem system;
   private final SimRandom random;
   private final List<SimRun> clusters;
@@ -47,11 +52,32 @@ public final class Systems {
       SimLink link = random.oneOf(system.links());
       link.replaceSource(random.happens(0.5));
       link.source().clients()[0].offerMore(1);
+    } else if (system.kind() == RunKind.RECOVERY && random.happens(0.3)) {
+      reuseLostNumbers(random.oneOf(system.links()));
     } else {
       new LateIncidents(someCluster(), random.split()).run();
     }
     system.requireDelivery();
     system.requireRelease();
+  }
+
+  /**
+   * A quiet source loses outputs that its target has confirmed, and gives their numbers to others.
+   * The target repeats its confirmation until an operator moves the link.
+   */
+  private void reuseLostNumbers(SimLink link) {
+    Recoveries source = new Recoveries(link.source(), random.split());
+    source.loseResultsOf(() -> offerAndConfirm(link, LOST_OPERATIONS));
+    link.delayOperator(2 * CONFIRMATION_NS);
+    any.runFor(CONFIRMATION_NS);
+    offerAndConfirm(link, 1 + random.below(LOST_OPERATIONS));
+    source.bringBack();
+    source.settle();
+  }
+
+  private void offerAndConfirm(SimLink link, int operations) {
+    link.source().clients()[0].offerMore(operations);
+    any.runFor(CONFIRMATION_NS);
   }
 
   /** Both clusters have their own random faults all the while. */
