@@ -6,7 +6,6 @@ import static java.lang.Long.parseLong;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -15,15 +14,19 @@ import java.util.regex.Pattern;
  */
 final class OpenProof {
   private static final String FILE_NAME = "PROOF";
-  private static final Pattern FORM = Pattern.compile("(\\d{1,9}) (\\d{1,18}) (\\d{1,18})\\s*");
-  private static final Entry NONE = new Entry(-1, 0, 0);
+  private static final Pattern FORM = Pattern.compile("\\d{1,9}( \\d{1,18}){3}");
+  private static final String DAMAGED = "0 0 0 0";
+  private static final int NO_VERSION = -1;
 
-  /** The version is 0 if the file is damaged. The first suspect is 0 unless a proof has failed. */
-  private record Entry(int version, long testedRecord, long firstSuspect) {}
+  /** The snapshot of record {@code tested} has failed on the way to {@code goal}. */
+  record Failure(long tested, long goal, long firstSuspect) {
+    static final Failure NONE = new Failure(0, 0, 0);
+  }
 
   private final Disk disk;
   private final Path file;
-  private volatile Entry entry = NONE;
+  private int version = NO_VERSION;
+  private volatile Failure failure = Failure.NONE;
 
   OpenProof(Disk disk, Path nodeDirectory) {
     this.disk = disk;
@@ -31,35 +34,33 @@ final class OpenProof {
   }
 
   void load() throws IOException {
-    Matcher line = FORM.matcher(disk.exists(file) ? disk.readText(file) : "");
-    if (line.matches()) {
-      entry =
-          new Entry(parseInt(line.group(1)), parseLong(line.group(2)), parseLong(line.group(3)));
-    } else if (disk.exists(file)) {
-      entry = new Entry(0, 0, 0);
+    if (disk.exists(file)) {
+      String text = disk.readText(file).strip();
+      String[] words = (FORM.matcher(text).matches() ? text : DAMAGED).split(" ", -1);
+      version = parseInt(words[0]);
+      failure = new Failure(parseLong(words[1]), parseLong(words[2]), parseLong(words[3]));
     }
   }
 
-  void onBegun(int version, long sequence) {
-    entry = new Entry(Math.max(version, entry.version()), sequence, entry.firstSuspect());
-    save();
+  /** Leaves {@link #save} to the caller, because a verdict must not depend on the disk. */
+  void keepOpen(int serviceVersion, Failure latest) {
+    version = Math.max(version, serviceVersion);
+    failure = latest;
   }
 
-  /** Leaves {@link #save} to the caller, because the verdict must not depend on the disk. */
-  void onFailed(int version, long sequence, long firstSuspect) {
-    entry = new Entry(Math.max(version, entry.version()), sequence, firstSuspect);
-  }
-
-  void onPassed(int version) {
-    entry = version >= entry.version() ? NONE : entry;
+  void onPassed(int serviceVersion) {
+    if (serviceVersion >= version) {
+      version = NO_VERSION;
+      failure = Failure.NONE;
+    }
     save();
   }
 
   void save() {
     try {
-      if (!entry.equals(NONE)) {
+      if (version != NO_VERSION) {
         disk.replace(
-            file, entry.version() + " " + entry.testedRecord() + " " + entry.firstSuspect());
+            file, version + " " + failure.tested + " " + failure.goal + " " + failure.firstSuspect);
       } else if (disk.exists(file)) {
         disk.deleteDurably(file);
       }
@@ -68,23 +69,22 @@ final class OpenProof {
     }
   }
 
-  boolean isFor(int version) {
-    return entry.version() >= version || entry.version() == 0;
+  /** A damaged file counts for every version. */
+  boolean isFor(int serviceVersion) {
+    return version >= serviceVersion || version == 0;
   }
 
-  /** Returns the record of the snapshot that has failed, or 0. */
-  long testedRecord() {
-    return hasSuspects() ? entry.testedRecord() : 0;
+  Failure failure() {
+    return failure;
   }
 
-  /** Thread-safe. */
   boolean hasSuspects() {
-    return entry.firstSuspect() > 0;
+    return isSuspect(Long.MAX_VALUE);
   }
 
   /** Thread-safe. */
   boolean isSuspect(long sequence) {
-    long first = entry.firstSuspect();
+    long first = failure.firstSuspect;
     return first > 0 && sequence >= first;
   }
 }

@@ -47,7 +47,6 @@ public final class SnapshotManager {
   private final Pacer unlimited;
   private final Backoff snapshotBackoff = new Backoff();
   private final Backoff retentionBackoff = new Backoff();
-  private Goal goal;
   private long lastSequence;
   private long lastBytes;
   private long lastNs;
@@ -57,8 +56,10 @@ public final class SnapshotManager {
   private long awaitedDigest;
 
   private String proofFailure = "the snapshot proof has failed";
-
   private boolean isStoredProofDue = true;
+
+  /** The purpose of the snapshot in progress, or null. */
+  private Purpose running;
 
   private enum Purpose {
     /** The snapshot only speeds up the next start. */
@@ -67,13 +68,6 @@ public final class SnapshotManager {
     REQUESTED,
     /** An earlier launch has stored this snapshot, and the replay must reproduce its digest. */
     PROOF
-  }
-
-  /** The snapshot in progress. */
-  private record Goal(long sequence, Purpose purpose) {
-    boolean isRequested() {
-      return purpose == Purpose.REQUESTED;
-    }
   }
 
   /**
@@ -115,14 +109,14 @@ public final class SnapshotManager {
   public int work() {
     int count = 0;
     snapshotter.keepAlive();
-    if (goal == null) {
+    if (running == null) {
       begin();
     }
-    if (goal == null && !isAwaitingDigest() && isStoredProofDue) {
+    if (running == null && !isAwaitingDigest() && isStoredProofDue) {
       isStoredProofDue = false;
       beginProof();
     }
-    if (goal != null) {
+    if (running != null) {
       approach();
       count++;
     }
@@ -181,6 +175,10 @@ public final class SnapshotManager {
     // Keep the record while waiting, because a busy node's digest always trails its position.
     long current = isAwaitingDigest() ? awaitedDigest : source.committed();
     awaitedDigest = 0;
+    long failedGoal = store.openProof.failure().goal();
+    if (current < failedGoal && failedGoal <= source.journal().lastSequence()) {
+      return; // a test that ends before the failure would pass
+    }
     if (!proof.mayTry(source.rules())) {
       if (isRequested) {
         request.refuse(proofFailure + ". Deploy a build that restores its snapshots");
@@ -191,7 +189,7 @@ public final class SnapshotManager {
       }
     } else if (isRequested) {
       beginAtOrAfter(current, Purpose.REQUESTED);
-    } else if (snapshotBackoff.hasFailed()) {
+    } else if (snapshotBackoff.hasFailed() || (failedGoal > 0 && !proof.state().isPassed())) {
       // A quiet node may never reach another regular digest, and would keep reporting the failure.
       if (factor.getAsInt() > 0 && !snapshotBackoff.isWaiting(clock.nanoTime())) {
         beginAtOrAfter(current, Purpose.DUE);
@@ -217,11 +215,8 @@ public final class SnapshotManager {
     lastBytes = source.journal().appendedBytes();
     lastNs = clock.nanoTime();
     lastSequence = sequence;
-    goal = new Goal(sequence, purpose);
+    running = purpose;
     snapshotter.aimAt(sequence, source.digest(sequence));
-    if (snapshotter.canRepeatProof()) {
-      proof.repeatIfOld();
-    }
   }
 
   /** Returns whether a snapshot will begin as soon as the live state has computed a digest. */
@@ -237,7 +232,7 @@ public final class SnapshotManager {
       SnapshotFile stored = isDue ? retention.snapshotToProve() : null;
       if (stored != null) {
         snapshotter.aimAt(stored.sequence(), Snapshotter.asLive(stored.header().digest()));
-        goal = new Goal(stored.sequence(), Purpose.PROOF);
+        running = Purpose.PROOF;
       }
     } catch (RuntimeException | OutOfMemoryError e) {
       // The next snapshot has its own proof, and reports a lasting cause.
@@ -245,13 +240,13 @@ public final class SnapshotManager {
   }
 
   private void approach() {
-    Goal now = goal;
+    Purpose now = running;
     try {
-      if (!now.isRequested()) { // an operator may know better than the estimate
+      if (now != Purpose.REQUESTED) { // an operator may know better than the estimate
         snapshotter.requireRoom();
       }
       if (snapshotter.follow(
-          PIECE_RECORDS, paceOf(now), now.purpose() == Purpose.PROOF ? null : events::onTaken)) {
+          PIECE_RECORDS, paceOf(now), now == Purpose.PROOF ? null : events::onTaken)) {
         finish(now);
       }
     } catch (Throwable e) { // the service's code runs here, and can throw anything
@@ -261,34 +256,34 @@ public final class SnapshotManager {
     }
   }
 
-  private void finish(Goal reached) {
+  private void finish(Purpose reached) {
     snapshotBackoff.onSuccess();
-    goal = null;
+    running = null;
     isRetentionDue = true;
-    if (reached.isRequested() || request.isStuck()) {
+    if (reached == Purpose.REQUESTED || request.isStuck()) {
       request.delete();
     }
   }
 
-  private void onNotTaken(Goal failed, Throwable cause) {
-    goal = null;
+  private void onNotTaken(Purpose failed, Throwable cause) {
+    running = null;
     isRetentionDue = true;
     String why = SnapshotException.describe(cause);
     if (cause instanceof ProofFailedException failure) {
       proofFailure = why;
       runRetention(false); // the notice may lead to a restart at once
-      events.onProofFailed(failed.sequence(), failure, source.journal().firstSequence() > 1);
+      events.onProofFailed(snapshotter.goal, failure, source.journal().firstSequence() > 1);
     } else if (cause instanceof SnapshotDivergenceException divergence) {
       events.onDivergence(divergence);
-    } else if (failed.purpose() == Purpose.PROOF) {
+    } else if (failed == Purpose.PROOF) {
       events.onProofPostponed(why); // this build may no longer read an older snapshot's format
       return;
     } else {
-      events.onNotTaken(failed.sequence(), why);
+      events.onNotTaken(snapshotter.goal, why);
     }
     snapshotBackoff.onFailure(clock.nanoTime());
     lastSequence = store.newest().sequence();
-    if (failed.isRequested()) {
+    if (failed == Purpose.REQUESTED) {
       request.refuse(why);
     }
   }
@@ -303,12 +298,12 @@ public final class SnapshotManager {
   }
 
   /** A replay that kept to its share could fall behind for good, until the disk is full (L3). */
-  private Pacer paceOf(Goal now) {
+  private Pacer paceOf(Purpose now) {
     long bytes = source.journal().appendedBytes() - lastBytes;
     if (schedule.isDue(target() - lastSequence, bytes, 0, OVERDUE_INTERVALS * factor.getAsInt())) {
       return unlimited;
     }
-    return now.purpose() != Purpose.OPTIONAL || isUrgent() ? snapshotter.guarded : leisurely;
+    return now != Purpose.OPTIONAL || isUrgent() ? snapshotter.guarded : leisurely;
   }
 
   /**
@@ -317,7 +312,7 @@ public final class SnapshotManager {
    */
   public void onInstalled(long sequence) {
     lastSequence = Math.max(lastSequence, sequence);
-    goal = null;
+    running = null;
     isRetentionDue = true;
     snapshotter.forget();
     proof.onInstalled();

@@ -1,5 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
+import static io.hotpair.engine.kernel.model.RulesFeature.BUFFERS_ARE_CLEAN;
+
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import java.util.concurrent.TimeUnit;
@@ -120,10 +122,10 @@ public final class SnapshotProof {
       return NEVER;
     }
     rules = reached;
-    boolean isWorthTesting = rules.hotpair() >= live.hotpair() && instance.hasAppliedOperation();
+    boolean isWorthTesting = !isAboutToBeClean(live) && instance.hasAppliedOperation();
     if (isWorthTesting && (state == State.DUE || state == State.INCONCLUSIVE)) {
       // At another record than the one that has failed, a faulty snapshot could pass by chance.
-      long failedAt = open.testedRecord();
+      long failedAt = open.failure().tested();
       trialAt = failedAt >= instance.sequence() && failedAt < goal ? failedAt : halfway.getAsLong();
       become(State.PLANNED, "the trial follows record " + trialAt);
     }
@@ -134,17 +136,25 @@ public final class SnapshotProof {
     };
   }
 
-  /**
-   * Returns whether a snapshot may begin. Newer rules of Hotpair can end a failure too, because a
-   * snapshot before rules version 8 lacks what is left in the service's buffers (S1).
-   */
+  /** Returns whether a snapshot may begin. */
   boolean mayTry(RuleVersions inForce) {
-    return state != State.FAILED || isRetryDue || !rules.covers(inForce);
+    return state != State.FAILED
+        || isRetryDue
+        || inForce.service() > rules.service()
+        || isAboutToBeClean(inForce);
+  }
+
+  /**
+   * Before rules version 8, a correct snapshot lacks what is left in the service's buffers (S1).
+   */
+  private boolean isAboutToBeClean(RuleVersions next) {
+    return !BUFFERS_ARE_CLEAN.isIn(rules) && next.hotpair() > rules.hotpair();
   }
 
   /** Begins the test. From now on, only a pass lets this node prune, also after a restart. */
-  void onTrialWritten(long sequence) {
-    open.onBegun(rules.service(), sequence);
+  void onTrialWritten() {
+    open.keepOpen(rules.service(), open.failure());
+    open.save();
     firstOwn = attempts++ == 0 ? NEVER : firstOwn;
     become(State.TESTING, "the trial is written");
   }
@@ -162,7 +172,10 @@ public final class SnapshotProof {
 
   /** Called when an instance has matched the live digest at its goal. */
   void onGoalReached(ShadowState instance) {
-    if (state == State.TESTING) {
+    boolean needsOperation = open.failure().goal() > open.failure().tested();
+    if (state == State.TESTING && needsOperation && !instance.hasAppliedOperation()) {
+      become(State.DUE, "no operation follows the trial, unlike the one that has failed");
+    } else if (state == State.TESTING) {
       passedNs = clock.nanoTime();
       boolean isFinal = instance.hasAppliedOperation() || attempts >= MAX_ATTEMPTS;
       become(isFinal ? State.PROVEN : State.INCONCLUSIVE, "the digests match");
@@ -177,9 +190,10 @@ public final class SnapshotProof {
    * Fails the proof. The node tries again only if the cause may have passed, because a retry could
    * otherwise succeed by chance.
    */
-  void fail(SnapshotFile restored, boolean lackedMemory) {
+  void fail(SnapshotFile restored, long goal, boolean lackedMemory) {
     int version = restored.rules().service();
-    open.onFailed(version, restored.sequence(), Math.min(firstOwn, restored.sequence()));
+    long tested = restored.sequence();
+    open.keepOpen(version, new OpenProof.Failure(tested, goal, Math.min(firstOwn, tested)));
     become(State.FAILED, "a snapshot of this launch has failed");
     isRetryDue = (lackedMemory || version < rules.service()) && attempts < MAX_ATTEMPTS;
   }

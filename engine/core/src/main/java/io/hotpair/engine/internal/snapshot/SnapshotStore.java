@@ -230,8 +230,7 @@ public final class SnapshotStore {
    * Moves away the snapshots whose proof has failed, as far as the node can do without them (S6).
    */
   void rejectSuspects(long firstRecord, Predicate<Entry> isOfHistory) {
-    List<Entry> all =
-        openProof.hasSuspects() ? list().stream().filter(isOfHistory).toList() : List.of();
+    List<Entry> all = list().stream().filter(isOfHistory).toList();
     List<Entry> suspects =
         all.stream()
             .filter(it -> openProof.isSuspect(it.sequence()) && isDispensable(it, all, firstRecord))

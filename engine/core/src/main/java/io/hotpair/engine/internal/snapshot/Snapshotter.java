@@ -36,7 +36,7 @@ public final class Snapshotter {
   private SnapshotFile origin;
 
   /** The record at which the current snapshot ends, and the digest that is expected there. */
-  private long goal;
+  long goal;
 
   private long goalDigest;
 
@@ -98,6 +98,9 @@ public final class Snapshotter {
   void aimAt(long sequence, long liveDigest) {
     goal = sequence;
     goalDigest = liveDigest;
+    if (instance.freesItself()) {
+      proof.repeatIfOld();
+    }
   }
 
   /**
@@ -184,7 +187,7 @@ public final class Snapshotter {
         }
         goalDigest = asLive(instance.get().state().digest());
       }
-      proof.onTrialWritten(trial.sequence());
+      proof.onTrialWritten();
       origin = trial;
       instance.discard();
       createInstance();
@@ -314,7 +317,7 @@ public final class Snapshotter {
     // A restore that misreads a length looks like a lack of memory (S6).
     if (origin != null
         && (isOfService || (lackedMemory && proof.state() == SnapshotProof.State.TESTING))) {
-      proof.fail(origin, lackedMemory);
+      proof.fail(origin, goal, lackedMemory);
       throw new ProofFailedException(origin.sequence(), lackedMemory, cause);
     }
     proof.onInstanceLost(isOfService);
@@ -323,11 +326,6 @@ public final class Snapshotter {
   /** See {@link SnapshotInstance#keepAlive}. */
   void keepAlive() {
     instance.keepAlive();
-  }
-
-  /** Returns whether the service can free its instances, so that a further proof leaks nothing. */
-  boolean canRepeatProof() {
-    return instance.freesItself();
   }
 
   /**

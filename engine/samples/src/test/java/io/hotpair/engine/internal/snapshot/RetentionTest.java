@@ -74,7 +74,7 @@ class RetentionTest implements SnapshotEvents {
     node.snapshot(70);
     node.journal().prune(40);
 
-    node.store.openProof.onFailed(1, 70, 70);
+    node.store.openProof.keepOpen(1, new OpenProof.Failure(70, 70, 70));
     keeping(2).rejectSuspects();
 
     assertEquals(isRejected ? List.of(older) : List.of(70L, older), node.snapshots());

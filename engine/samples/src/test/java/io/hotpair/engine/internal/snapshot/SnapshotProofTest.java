@@ -18,6 +18,7 @@ import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
@@ -92,6 +93,7 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
   private int discarded;
   private RuntimeException discardFailure = new IllegalStateException("this must do no harm");
   private long nowNs;
+  private long digestInterval = 1;
 
   @BeforeEach
   void open() {
@@ -136,7 +138,7 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
                 heap,
                 new SnapshotProof(node.store, this, () -> nowNs)),
             new Retention(node.store, node.journal(), 1, () -> Long.MAX_VALUE, Pacer.none(), this),
-            new SnapshotSchedule(RECORDS, 0, 0, 0, 1),
+            new SnapshotSchedule(RECORDS, 0, 0, 0, digestInterval),
             () -> 1,
             this,
             () -> nowNs);
@@ -375,9 +377,43 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
   }
 
   @Test
+  void shouldNotForgetAFailureThatShowedAfterTheLastRegularDigest() {
+    digestInterval = RECORDS;
+    shownFrom = RECORDS + 50;
+    launch(Mistake.OMITS_FIELD_OF_ANSWERS);
+    node.append(RECORDS + 100);
+    request();
+    restart(Mistake.OMITS_FIELD_OF_ANSWERS, Counter::new);
+    work();
+    assertEquals(List.of("proof failed", "proof failed"), events);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldNotForgetAFailureWhenHotpairIsUpgraded(boolean isRestarted) {
+    node.maker.rules(9, 1);
+    launch(Mistake.OMITS_FIELD_OF_ANSWERS);
+    appendAndWork();
+    node.maker.rules(10, 1);
+    if (isRestarted) {
+      restart(Mistake.OMITS_FIELD_OF_ANSWERS, Counter::new);
+    }
+    work();
+    assertEquals(Collections.nCopies(isRestarted ? 2 : 1, "proof failed"), events);
+  }
+
+  @Test
+  void shouldNotLetAnIdleTrialOutweighAFailure() throws IOException {
+    Files.writeString(directory.resolve("PROOF"), "1 500 900 500\n");
+    launch(Mistake.OMITS_FIELD_OF_ANSWERS);
+    work();
+    assertEquals(List.of("not taken"), events);
+  }
+
+  @Test
   void shouldNotStartFromASuspectSnapshotIfACrashLeftItInPlace() throws IOException {
     storeUnproven(Mistake.EMPTY_SNAPSHOT);
-    Files.writeString(directory.resolve("PROOF"), "1 500 500\n");
+    Files.writeString(directory.resolve("PROOF"), "1 500 900 500\n");
     SnapshotStore restarted = new SnapshotStore(directory);
     restarted.prepare();
     assertNull(
@@ -403,7 +439,7 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
     SnapshotProof proof = new SnapshotProof(node.store, this, () -> nowNs);
     proof.waive();
     assertTrue(proof.isPassedFor(RuleVersions.FIRST));
-    proof.onTrialWritten(1);
+    proof.onTrialWritten();
     assertEquals(SnapshotProof.State.FAILED, proof.state());
     assertFalse(proof.isPassedFor(RuleVersions.FIRST));
     assertEquals(List.of("waived", "not taken"), events);
