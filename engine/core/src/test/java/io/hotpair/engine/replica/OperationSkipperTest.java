@@ -16,8 +16,11 @@ import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.engine.service.SkippedEvent;
 import io.hotpair.journal.Journal;
+import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.directory.JournalReader;
+import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.testing.LongStateService;
 import io.hotpair.testing.StrictListener;
@@ -45,6 +48,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class OperationSkipperTest implements StrictListener {
   private static final long POISON = -1;
+  private static final long POISONED_TIMER = 7;
+  private static final long SKIP_BONUS = 1000;
   private static final int OPERATIONS = 50;
 
   @TempDir private Path directory;
@@ -61,10 +66,12 @@ class OperationSkipperTest implements StrictListener {
    * and then throws.
    */
   private final class Fragile extends LongStateService {
+    private ServiceContext timers;
     private Outputs outputs;
 
     @Override
     public void onStart(ServiceContext context) {
+      timers = context;
       outputs = context.outputs("sums");
     }
 
@@ -80,8 +87,22 @@ class OperationSkipperTest implements StrictListener {
           throw new IllegalStateException("a poisonous value");
         }
       }
+      if (value == POISONED_TIMER) {
+        timers.scheduleTimer(value, given.timestampNs());
+      }
       answer.putLong(0, state);
       return Long.BYTES;
+    }
+
+    @Override
+    public void onTimer(long correlationId, long timestampNs) {
+      state = 0;
+      throw new IllegalStateException("a poisonous timer");
+    }
+
+    @Override
+    public void onSkipped(SkippedEvent event) {
+      state += event.kind() == SkippedEvent.Kind.TIMER ? SKIP_BONUS : 0;
     }
 
     @Override
@@ -133,6 +154,37 @@ class OperationSkipperTest implements StrictListener {
     assertContinues(OPERATIONS, OPERATIONS);
     assertEquals(OPERATIONS + 2, answers.size());
     assertEquals(0, answers.getLong(OPERATIONS), "a skipped operation has an empty answer");
+  }
+
+  @Test
+  void shouldSkipATimerAndTellTheService() throws IOException {
+    offer(POISONED_TIMER);
+    await(
+        "both have stopped",
+        client::poll,
+        () -> pair.failure(0) != null && pair.failure(1) != null);
+    pair.stop(0);
+    pair.stop(1);
+
+    long sequence = firstTimer();
+    for (int node = 0; node < 2; node++) {
+      assertEquals("a poisonous timer", skip(node, sequence).getMessage());
+    }
+    pair.startAll();
+
+    assertContinues(OPERATIONS + POISONED_TIMER + SKIP_BONUS, OPERATIONS + 1);
+  }
+
+  private long firstTimer() {
+    try (Journal journal = open(0, pair.journal(0));
+        JournalCursor cursor = journal.cursor(1)) {
+      while (cursor.next()) {
+        if (cursor.fields().kind() == RecordKind.TIMER) {
+          return cursor.fields().sequence();
+        }
+      }
+    }
+    throw new AssertionError("the journal has no timer");
   }
 
   @Test

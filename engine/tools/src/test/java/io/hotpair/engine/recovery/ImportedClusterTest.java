@@ -141,7 +141,7 @@ class ImportedClusterTest {
     assertContains(skipAdvice.element(), "which came from session ");
     String sequence = Operator.read("hotpair skip (\\d+)", skipAdvice.element());
     assertContains(run(node(0), "skip", sequence, "--why", "a test"), "name 'alice'");
-    run(node(1), "skip", sequence, "--why", "a test");
+    run(node(1).with(Setting.SERVICE, "kv"), "skip", sequence, "--why", "a test", SERVICE);
     start();
     assertEquals(101, add(1, 1));
 
