@@ -305,7 +305,8 @@ public final class Node implements AutoCloseable {
     int work = applyStage.applyTurn();
     boolean isAvailable = applyStage.isStateAvailable();
     // Expired timers must be queued before the clients see the free slots (L6).
-    work += isAvailable ? timers.poll(applied(), applyStage.timestampNs()) : 0;
+    work +=
+        isAvailable ? timers.poll(applied(), applyStage.timestampNs(), applyStage.ownTimers()) : 0;
     applyStage.freeSlots();
     if (isAvailable) {
       long nowNs = ports.clocks().monotonic().nanoTime();

@@ -20,7 +20,6 @@ final class SessionNames {
 
   private final Map<String, Entry> entries = new TreeMap<>();
   private final AnswerOutput output;
-
   private long lastGeneration;
   private boolean areFormerNamesKept;
 

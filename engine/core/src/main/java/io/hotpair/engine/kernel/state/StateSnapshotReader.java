@@ -24,7 +24,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Reads the frames that {@link StateSnapshotWriter} wrote. Not thread-safe. */
 final class StateSnapshotReader {
-
   private final Long2ObjectHashMap<Session> sessions;
   private final SessionNames names;
   private final TimerTable timers;

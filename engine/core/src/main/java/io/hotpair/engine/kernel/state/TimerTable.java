@@ -107,11 +107,6 @@ public final class TimerTable {
     }
   }
 
-  /** Returns the number of timers that {@link #pollDue} has reported, and that have yet to fire. */
-  public int reported() {
-    return reported.size();
-  }
-
   /** Returns the number of pending timers. */
   public int size() {
     return pending.size();

@@ -114,7 +114,7 @@ class TimerTableTest {
   }
 
   @Test
-  void shouldCountOnlyTheReportedTimersThatHaveYetToFire() {
+  void shouldReportAgainOnlyTheTimersThatHaveYetToFire() {
     TimerTable timers = new TimerTable();
     for (long id = 1; id <= 10; id++) {
       timers.schedule(id, id);
@@ -123,10 +123,9 @@ class TimerTableTest {
     timers.fire(1, 5);
     timers.cancel(2);
     timers.schedule(3, 100);
-    assertEquals(2, timers.reported());
 
     timers.rearm();
-    assertEquals(0, timers.reported());
+
     assertEquals(2, timers.pollDue(5, (id, deadlineNs) -> id == 4 || id == 5, 16));
   }
 }

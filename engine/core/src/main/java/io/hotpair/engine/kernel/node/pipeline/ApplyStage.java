@@ -65,6 +65,7 @@ public final class ApplyStage {
 
   private long position;
   private long timestampNs;
+  private long ownTimers;
   private long quietAt;
   private long quietSinceNs;
 
@@ -128,6 +129,11 @@ public final class ApplyStage {
     if (ring.applied().get() != position) {
       ring.applied().set(position);
     }
+  }
+
+  /** Returns how many TIMER records this node has applied in the epochs that it was sequencing. */
+  public long ownTimers() {
+    return ownTimers;
   }
 
   /** Returns the number of slots that are published and not yet applied. */
@@ -274,6 +280,8 @@ public final class ApplyStage {
       queries.onQuery(slot, null, sequence);
     } else if (slot.kind() == RecordKind.EPOCH_START) {
       egress.onEpochCommitted(slot.epoch());
+    } else if (slot.kind() == RecordKind.TIMER && slot.epoch() == sharedRole.sequencingEpoch()) {
+      ownTimers++;
     }
     if (digests.isDue(sequence) || (slot.kind() == RecordKind.ADMIT && hasExtraDigests())) {
       digests.put(sequence, state.digest());

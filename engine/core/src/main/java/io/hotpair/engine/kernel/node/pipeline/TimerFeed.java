@@ -37,6 +37,7 @@ public final class TimerFeed {
   private final AtomicInteger inFlight = new AtomicInteger();
   private long sequencingEpoch;
   private long applied;
+  private long queuedTimers;
 
   /** The number of pending timers at the last poll. */
   private int pending;
@@ -71,22 +72,29 @@ public final class TimerFeed {
         };
   }
 
-  /** Queues expired timers, given the sequence and timestamp of the last applied record. */
-  public int poll(long sequence, long timestampNs) {
+  /**
+   * Queues expired timers, given the sequence and timestamp of the last applied record.
+   *
+   * @param appliedTimers how many of the queued timers have been applied so far.
+   */
+  public int poll(long sequence, long timestampNs, long appliedTimers) {
     long epoch = sharedRole.sequencingEpoch();
     if (epoch != sequencingEpoch && epoch != 0) {
       timers.rearm();
     }
+    // The table cannot tell this number, because a rescheduled timer's record keeps its slot.
+    int waiting = epoch == sequencingEpoch ? (int) Math.max(0, queuedTimers - appliedTimers) : 0;
     sequencingEpoch = epoch;
-    int count = epoch == 0 || timers.size() == 0 ? 0 : queueExpired(sequence, timestampNs);
+    int count = epoch == 0 || timers.size() == 0 ? 0 : queueExpired(sequence, timestampNs, waiting);
     pending = timers.size();
-    if (inFlight.getPlain() != timers.reported()) {
-      inFlight.setRelease(timers.reported());
+    queuedTimers = appliedTimers + waiting + count;
+    if (inFlight.getPlain() != waiting + count) {
+      inFlight.setRelease(waiting + count);
     }
     return count;
   }
 
-  private int queueExpired(long sequence, long timestampNs) {
+  private int queueExpired(long sequence, long timestampNs, int waiting) {
     int growth = Math.max(0, timers.size() - pending);
     // A poll then takes about as long as the records before it, which bounds the duty cycle.
     long turn = IN_FLIGHT + 2 * Math.min(sequence - applied + growth, maxInFlight);
@@ -95,14 +103,14 @@ public final class TimerFeed {
       clock.onRecord(timestampNs);
     }
     clock.onTime(clocks.monotonic().nanoTime());
-    int reported = timers.reported();
+
     long usual =
-        Math.max(IN_FLIGHT, IN_FLIGHT_PER_WAITING_RECORD * (backlog.getAsLong() - reported));
-    long room = Math.min(usual + arrears + growth, maxInFlight) - reported;
+        Math.max(IN_FLIGHT, IN_FLIGHT_PER_WAITING_RECORD * (backlog.getAsLong() - waiting));
+    long room = Math.min(usual + arrears + growth, maxInFlight) - waiting;
     int count = timers.pollDue(clock.time(), due, (int) Math.min(turn, room));
     arrears =
         count < room && count < turn
-            ? Math.min(arrears, timers.reported())
+            ? Math.min(arrears, waiting + count)
             : Math.min(arrears + growth, maxInFlight);
     return count;
   }

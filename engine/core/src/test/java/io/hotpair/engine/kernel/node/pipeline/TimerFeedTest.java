@@ -14,6 +14,7 @@ import io.hotpair.engine.kernel.state.TimerTable;
 import io.hotpair.journal.sbe.RecordKind;
 import java.util.function.LongSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -44,21 +45,21 @@ class TimerFeedTest {
   @ParameterizedTest
   @CsvSource({"0, 512", "100, 512", "1000, 4000"})
   void shouldLetMoreTimersWaitBehindALongerBacklog(int operations, int expected) {
-    TimerFeed feed = feed(() -> operations + (long) timers.reported());
+    TimerFeed feed = feed(() -> operations + ring.lastPublished() + 1);
     for (int id = 1; id <= 10_000; id++) {
       timers.schedule(-id, 3);
-      feed.poll(1, 2);
+      feed.poll(1, 2, 0);
     }
     for (int id = 1; id <= 10_000; id++) {
       timers.schedule(-id, 1); // they all expire together
     }
 
     for (int i = 0; i < 1_000; i++) {
-      feed.poll(1, 2);
+      feed.poll(1, 2, 0);
       queues.poll();
     }
 
-    assertEquals(expected, timers.reported());
+    assertEquals(expected, feed.inFlight());
   }
 
   /** A client takes every slot that it gets, and each of its operations schedules timers. */
@@ -89,7 +90,7 @@ class TimerFeedTest {
         }
       }
       mostPending = Math.max(mostPending, timers.size());
-      feed.poll(applied[0] + 1, 2);
+      feed.poll(applied[0] + 1, 2, applied[0] + 1 - operations);
       ring.replicated().set(applied[0]);
       ring.applied().set(applied[0]);
     }
@@ -101,5 +102,23 @@ class TimerFeedTest {
     assertTrue(
         lateOperations > records / 8 / (1 + timersPerOperation),
         lateOperations + " of " + operations + " operations ran late");
+  }
+
+  @Test
+  void shouldLeaveSlotsToOperationsIfEachTimerReschedulesTheOthers() {
+    long[] applied = {-1};
+    TimerFeed feed = feed(() -> ring.lastPublished() - applied[0]);
+
+    for (int step = 0; step < 10 * ring.clientSlots(); step++) {
+      for (int id = 1; id <= 16; id++) {
+        timers.schedule(id, 1);
+      }
+      feed.poll(applied[0] + 1, 2, applied[0] + 1);
+      queues.poll();
+      applied[0]++;
+      ring.replicated().set(applied[0]);
+      ring.applied().set(applied[0]);
+      assertTrue(ring.freeForClients() > 0);
+    }
   }
 }
