@@ -1,6 +1,7 @@
 package io.hotpair.fix;
 
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.Logon;
+import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.Logout;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.ResendRequest;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.BeginSeqNo;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.EndSeqNo;
@@ -8,6 +9,7 @@ import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgSeqNum;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.PossDupFlag;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.SenderCompID;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.TargetCompID;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.Text;
 
 import com.paritytrading.philadelphia.FIXMessage;
 import com.paritytrading.philadelphia.FIXValue;
@@ -305,8 +307,13 @@ final class FixConnection implements AutoCloseable {
         return true;
       }
     }
+    boolean isFirstLogout =
+        Fields.type(message) == Logout && !arrivals.hasLoggedOut() && !arrivals.hasEarlyLogout();
     if (!arrivals.take(message, filter.result(), 0, length, nowNs)) {
       return false;
+    }
+    if (isFirstLogout) {
+      FixNotices.ofLogout(name, String.valueOf(message.valueOf(Text))).ifPresent(notices);
     }
     if (Fields.type(message) == ResendRequest) {
       // Serve the request at once, even if a gap precedes it. Otherwise two sides that both

@@ -27,6 +27,21 @@ final class FixNotices {
     return isIgnored ? Optional.of(optionsIgnored(logon.compId())) : Optional.empty();
   }
 
+  /**
+   * The service cannot tell that the cluster has lost operations, so the only evidence is the
+   * Logout text that FIX recommends for too low a number.
+   */
+  static Optional<String> ofLogout(String compId, String text) {
+    return text.startsWith("MsgSeqNum too low")
+        ? Optional.of(
+            "FIX_SEQUENCE_REUSED: "
+                + compId
+                + " may miss reports, and its resent orders may trade again. It has already"
+                + " received this connection's MsgSeqNum, as after a restore or a forced promotion."
+                + " Reconcile its orders, and have it log on with ResetSeqNumFlag.")
+        : Optional.empty();
+  }
+
   private static String countedUp(String compId, long sequence, long refusals) {
     return unexpectedReset(
         compId, "It logged on with MsgSeqNum " + sequence + " after " + refusals + " refusals");

@@ -1,5 +1,9 @@
 package io.hotpair.fix;
 
+import io.hotpair.engine.backup.Backup;
+import io.hotpair.engine.backup.BackupContext;
+import io.hotpair.engine.backup.Restore;
+import io.hotpair.engine.backup.RestoreContext;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.PortSearch;
@@ -7,6 +11,7 @@ import io.hotpair.engine.watchdog.Watchdog;
 import io.hotpair.testing.Await;
 import io.hotpair.testing.Processes;
 import io.hotpair.testing.Program;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -34,10 +39,10 @@ final class PairProcesses implements AutoCloseable {
   private final List<String> gatewayProperties;
 
   private final int portBase = PortSearch.findBase(1).orElseThrow();
-  private final Watchdog watchdog;
   private final Processes processes;
   private final int[] starts = new int[2];
 
+  private Watchdog watchdog;
   private String gatewayName;
   private long gatewayPid;
 
@@ -53,15 +58,7 @@ final class PairProcesses implements AutoCloseable {
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = free.getLocalPort();
     }
-    watchdog =
-        Watchdog.launch(
-            Settings.defaults()
-                .with(Setting.PORT_BASE, portBase)
-                .with(Setting.PATIENCE_FLOOR_US, 1_000 * FAILURE_TIMEOUT_MS)
-                .with(Setting.PROGRESS_TIMEOUT_MS, FAILURE_TIMEOUT_MS)
-                .with(Setting.HEARTBEAT_INTERVAL_US, HEARTBEAT_INTERVAL_US)
-                .with(Setting.DIR, directory.resolve("watchdog"))
-                .with(Setting.REGISTER_CREATE, true));
+    watchdog = Watchdog.launch(settings("watchdog").with(Setting.REGISTER_CREATE, true));
     try {
       startNode(0);
       startNode(1);
@@ -71,6 +68,19 @@ final class PairProcesses implements AutoCloseable {
       close();
       throw e;
     }
+  }
+
+  private Settings settings(String name) {
+    return Settings.defaults()
+        .with(Setting.PORT_BASE, portBase)
+        .with(Setting.PATIENCE_FLOOR_US, 1_000 * FAILURE_TIMEOUT_MS)
+        .with(Setting.PROGRESS_TIMEOUT_MS, FAILURE_TIMEOUT_MS)
+        .with(Setting.HEARTBEAT_INTERVAL_US, HEARTBEAT_INTERVAL_US)
+        .with(Setting.DIR, directory.resolve(name));
+  }
+
+  private Settings nodeSettings(int id) {
+    return settings("node-" + id).with(Setting.NODE_ID, id);
   }
 
   private Process start(String name, Class<?> main, String... properties) throws IOException {
@@ -133,6 +143,41 @@ final class PairProcesses implements AutoCloseable {
     processes.assertAlive();
     processes.kill(nodeName(id));
     startNode(id);
+  }
+
+  /** Takes a backup, and returns the step that replaces the cluster with that backup. */
+  Await.Step backUp() {
+    Path to = directory.resolve("backup");
+    try (Backup backup =
+        Backup.open(new BackupContext().settings(nodeSettings(primary())).to(to))) {
+      backup.run();
+    }
+    return () -> {
+      watchdog.close();
+      RestoreContext context = new RestoreContext().from(to).watchdog(settings("watchdog"));
+      for (int id = 0; id < 2; id++) {
+        processes.kill(nodeName(id));
+        TestFiles.delete(directory.resolve("node-" + id));
+        context.node(nodeSettings(id));
+      }
+      TestFiles.delete(directory.resolve("watchdog"));
+      Restore.run(context);
+      watchdog = Watchdog.launch(settings("watchdog"));
+      startNode(0);
+      startNode(1);
+    };
+  }
+
+  /** Kills the standby, and returns the step that kills the primary and promotes that standby. */
+  Await.Step killStandby() {
+    int standby = 1 - primary();
+    processes.kill(nodeName(standby));
+    return () -> {
+      processes.kill(nodeName(1 - standby));
+      startNode(standby);
+      ROLES.until("the standby runs", () -> !role(standby).isEmpty());
+      watchdog.force(standby).join();
+    };
   }
 
   void hangUpGateway() {
