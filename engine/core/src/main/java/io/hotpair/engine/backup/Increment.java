@@ -185,12 +185,14 @@ final class Increment {
   /**
    * Returns whether an output was produced by a committed record that the backup covers. After a
    * power failure, the output log may end with outputs of discarded records (O4). It may also end
-   * with outputs that a skipped operation published before it threw.
+   * with outputs that a skipped call published before it threw. The node does not count those, but
+   * it counts what the same record's other calls have published.
    */
   private boolean isCommitted(OutputRecord output) {
     return output.madeBy() <= last
         && output.epoch() == epochs.epochOf(output.madeBy())
-        && !skips.contains(output.epoch(), output.madeBy());
+        && (output.position() <= node.outputs()
+            || skips.rows().stream().noneMatch(skip -> skip.sequence() == output.madeBy()));
   }
 
   /** Copies the snapshots that may be the only record of a skip, and are therefore not optional. */

@@ -75,6 +75,10 @@ final class SourceNode {
     return position.applied();
   }
 
+  long outputs() {
+    return position.outputs();
+  }
+
   @Nullable Instant currentAt() {
     return position.currentAt();
   }

@@ -33,7 +33,7 @@ class BackupTest extends BackupFixture {
   void shouldCopyOnlyCommittedRecordsAndTheirOutputs() {
     node.runTo(30).snapshot().runTo(40).snapshot().appendUncommitted();
     BackupContext context = node.backupContext(backup);
-    context.positions = path -> Optional.of(new NodePosition(35, FakeNode.timeOf(35)));
+    context.positions = path -> Optional.of(new NodePosition(35, 0, FakeNode.timeOf(35)));
 
     assertEquals(ranges(1, 35), FakeNode.run(context).restorable());
 
@@ -257,7 +257,7 @@ class BackupTest extends BackupFixture {
     context.positions = node.currentAfter(Duration.ofSeconds(90));
     FakeNode.run(context);
 
-    context.positions = path -> Optional.of(new NodePosition(10, null));
+    context.positions = path -> Optional.of(new NodePosition(10, 0, null));
     assertRefused("is cut off", () -> FakeNode.run(context));
 
     assertRestores(10, from(backup).toTime(FakeNode.timeOf(100)));
@@ -342,7 +342,7 @@ class BackupTest extends BackupFixture {
   void shouldCopyFromANodeThatIsCutOffButNeitherSucceedNorExpireHistory() {
     node.runTo(10).backUp(backup);
     BackupContext context = node.runTo(20).snapshot().backupContext(backup).keep(Duration.ZERO);
-    context.positions = path -> Optional.of(new NodePosition(20, null));
+    context.positions = path -> Optional.of(new NodePosition(20, 0, null));
 
     assertRefused("valid up to sequence 20", () -> FakeNode.run(context));
 

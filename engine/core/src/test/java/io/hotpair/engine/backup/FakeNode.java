@@ -265,7 +265,9 @@ final class FakeNode implements AnswerOutput, AutoCloseable {
 
   /** Returns this node's position at some time after its last record. */
   Function<Path, Optional<NodePosition>> currentAfter(Duration idle) {
-    return path -> Optional.of(new NodePosition(applied(), timeOf(applied()).plus(idle)));
+    return path ->
+        Optional.of(
+            new NodePosition(applied(), outputs.lastSequence(), timeOf(applied()).plus(idle)));
   }
 
   BackupResult backUp(Path target) {

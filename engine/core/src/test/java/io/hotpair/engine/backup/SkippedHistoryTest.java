@@ -7,6 +7,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.snapshot.OutputRebuilder;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.internal.status.NodePosition;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.SnapshotException;
@@ -15,8 +16,11 @@ import io.hotpair.journal.record.SkipTable;
 import io.hotpair.journal.record.SkipTable.Skip;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Skips reach everything that is derived from a node's files. The service applies any operation,
@@ -35,13 +39,17 @@ class SkippedHistoryTest extends BackupFixture {
     }
   }
 
-  @Test
-  void shouldNotCopyWhatASkippedOperationPublishedBeforeItThrew() {
-    node.runTo(10).journal.storeSkips(new SkipTable(List.of(new Skip(1, 10))));
+  @ParameterizedTest
+  @CsvSource({"0, 6", "1, 6", "0, 7", "1, 7"})
+  void shouldCopyOnlyTheOutputsOfASkippedRecordThatTheNodeCounts(int call, long counted) {
+    node.runTo(10).journal.storeSkips(new SkipTable(List.of(new Skip(1, 10, call))));
+    BackupContext context = node.backupContext(backup);
+    context.positions = path -> Optional.of(new NodePosition(10, counted, FakeNode.timeOf(10)));
 
-    node.backUp(backup);
+    FakeNode.run(context);
 
-    assertEquals(6, Restore.run(from(backup).node(in(newDirectory()))).clusters().get(0).outputs());
+    assertEquals(
+        counted, Restore.run(from(backup).node(in(newDirectory()))).clusters().get(0).outputs());
   }
 
   @Test

@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param applied the last record that the node has applied. That record is committed (P5), and its
  *     outputs are in the output log.
+ * @param outputs the position of the node's last output at about that time. The log may go further.
  * @param currentAt the cluster's time up to which the node has applied every committed record. Null
  *     if the node is recovering, catching up or partitioned.
  */
-public record NodePosition(long applied, @Nullable Instant currentAt) {
+public record NodePosition(long applied, long outputs, @Nullable Instant currentAt) {
   private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
   private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -61,7 +62,11 @@ public record NodePosition(long applied, @Nullable Instant currentAt) {
       }
       long applied = node.known(CounterName.APPLIED).orElse(0);
       if (applied >= needed || waitedNs >= TIMEOUT_NS) {
-        return Optional.of(new NodePosition(applied, applied >= needed ? time : null));
+        return Optional.of(
+            new NodePosition(
+                applied,
+                node.known(CounterName.OUTPUTS).orElse(0),
+                applied >= needed ? time : null));
       }
     }
     return Optional.empty();
