@@ -74,8 +74,9 @@ final class OpenProof {
     return version >= serviceVersion || version == 0;
   }
 
-  Failure failure() {
-    return failure;
+  /** A new service version need not repeat the test, but the suspects stay. */
+  Failure failureOf(int serviceVersion) {
+    return isFor(serviceVersion) ? failure : new Failure(0, 0, failure.firstSuspect);
   }
 
   boolean hasSuspects() {

@@ -175,7 +175,7 @@ public final class SnapshotManager {
     // Keep the record while waiting, because a busy node's digest always trails its position.
     long current = isAwaitingDigest() ? awaitedDigest : source.committed();
     awaitedDigest = 0;
-    long failedGoal = store.openProof.failure().goal();
+    long failedGoal = store.openProof.failureOf(source.rules().service()).goal();
     if (current < failedGoal && failedGoal <= source.journal().lastSequence()) {
       return; // a test that ends before the failure would pass
     }

@@ -122,11 +122,13 @@ public final class SnapshotProof {
       return NEVER;
     }
     rules = reached;
-    boolean isWorthTesting = !isAboutToBeClean(live) && instance.hasAppliedOperation();
+    // At another record than the one that has failed, a faulty snapshot could pass by chance.
+    long failedAt = open.failureOf(live.service()).tested();
+    boolean isRepeat = failedAt >= Math.max(1, instance.sequence()) && failedAt < goal;
+    boolean isWorthTesting =
+        !isAboutToBeClean(live) && (isRepeat || instance.hasAppliedOperation());
     if (isWorthTesting && (state == State.DUE || state == State.INCONCLUSIVE)) {
-      // At another record than the one that has failed, a faulty snapshot could pass by chance.
-      long failedAt = open.failure().tested();
-      trialAt = failedAt >= instance.sequence() && failedAt < goal ? failedAt : halfway.getAsLong();
+      trialAt = isRepeat ? failedAt : halfway.getAsLong();
       become(State.PLANNED, "the trial follows record " + trialAt);
     }
     return switch (state) {
@@ -144,16 +146,14 @@ public final class SnapshotProof {
         || isAboutToBeClean(inForce);
   }
 
-  /**
-   * Before rules version 8, a correct snapshot lacks what is left in the service's buffers (S1).
-   */
+  /** Before rules version 8, a snapshot lacks what is left in the service's buffers (S1). */
   private boolean isAboutToBeClean(RuleVersions next) {
     return !BUFFERS_ARE_CLEAN.isIn(rules) && next.hotpair() > rules.hotpair();
   }
 
   /** Begins the test. From now on, only a pass lets this node prune, also after a restart. */
   void onTrialWritten() {
-    open.keepOpen(rules.service(), open.failure());
+    open.keepOpen(rules.service(), open.failureOf(rules.service()));
     open.save();
     firstOwn = attempts++ == 0 ? NEVER : firstOwn;
     become(State.TESTING, "the trial is written");
@@ -163,8 +163,8 @@ public final class SnapshotProof {
   void waive() {
     if (open.isFor(rules.service())) {
       throw new SnapshotException(
-          "an earlier proof of the service's snapshots has not passed, and the heap has no room for"
-              + " another; set -Xmx to at least 4 times the size of the state, plus the heap in use at launch");
+          "an earlier proof has not passed, and the heap has no room for another; check readSnapshot,"
+              + " or set -Xmx to at least 4 times the size of the state, plus the heap in use at launch");
     }
     events.onProofWaived();
     become(State.WAIVED, "there is no room for a fresh instance");
@@ -172,10 +172,12 @@ public final class SnapshotProof {
 
   /** Called when an instance has matched the live digest at its goal. */
   void onGoalReached(ShadowState instance) {
-    boolean needsOperation = open.failure().goal() > open.failure().tested();
-    if (state == State.TESTING && needsOperation && !instance.hasAppliedOperation()) {
-      become(State.DUE, "no operation follows the trial, unlike the one that has failed");
-    } else if (state == State.TESTING) {
+    if (state == State.TESTING) {
+      OpenProof.Failure failed = open.failureOf(rules.service());
+      boolean isOtherTest = failed.goal() > failed.tested() && trialAt != failed.tested();
+      if (isOtherTest && !instance.hasAppliedOperation()) {
+        throw new SnapshotException("a proof has failed, and the next one waits for an operation");
+      }
       passedNs = clock.nanoTime();
       boolean isFinal = instance.hasAppliedOperation() || attempts >= MAX_ATTEMPTS;
       become(isFinal ? State.PROVEN : State.INCONCLUSIVE, "the digests match");

@@ -402,6 +402,20 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
     assertEquals(Collections.nCopies(isRestarted ? 2 : 1, "proof failed"), events);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldNeedNoOperationToRepeatATestOrForANewVersion(boolean isUpgraded) throws IOException {
+    node.maker.rules(ReplicatedState.RULES, 1);
+    node.append(1);
+    long tested = committed();
+    node.maker.session(3).rules(ReplicatedState.RULES, isUpgraded ? 2 : 1);
+    Files.writeString(
+        directory.resolve("PROOF"), "1 " + tested + " " + (tested + 1) + " " + tested);
+    launch(Mistake.NONE);
+    request();
+    assertEquals(List.of("proven", "taken"), events);
+  }
+
   @Test
   void shouldNotLetAnIdleTrialOutweighAFailure() throws IOException {
     Files.writeString(directory.resolve("PROOF"), "1 500 900 500\n");
