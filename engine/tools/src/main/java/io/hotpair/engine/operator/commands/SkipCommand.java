@@ -9,15 +9,18 @@ import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.snapshot.OperationSkipper;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.engine.operator.inspect.JournalService;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.ProcessLog;
 import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.directory.NodeFiles;
 import io.hotpair.journal.writer.ChronicleJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -64,13 +67,20 @@ public final class SkipCommand extends Subcommand {
     String name = "node-" + settings.get(Setting.NODE_ID);
     try (ChronicleJournal journal = open(settings, directory);
         EventLog log = EventLog.open(ProcessLog.file(directory, name), name)) {
+      ServiceKind kind = ServiceKind.of(settings);
+      Supplier<ReplicatedService> services =
+          () -> {
+            ReplicatedService service = kind.newService();
+            JournalService.require(directory, service.name()); // another service would not throw
+            return service;
+          };
       OperationSkipper.Skipped skipped =
           new OperationSkipper(
                   journal,
                   () -> open(settings, directory.resolve(NodeFiles.OUTPUTS)),
                   new SnapshotStore(directory),
                   settings.get(Setting.CLUSTER),
-                  ServiceKind.of(settings)::newService,
+                  services,
                   settings.getInt(Setting.SESSION_WINDOW))
               .leaveOut(sequence);
       String failure = skipped.failure().toString();
@@ -85,7 +95,7 @@ public final class SkipCommand extends Subcommand {
               + failure
               + " in "
               + skipped.callback()
-              + ". The sender was "
+              + ". The record came from "
               + sender
               + ". Run the same command for the other nodes, then start all nodes");
       return 0;

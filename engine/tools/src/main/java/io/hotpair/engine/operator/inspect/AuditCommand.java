@@ -75,7 +75,7 @@ final class AuditCommand extends Tool.OfNode {
   }
 
   private int audit(AuditSource source, ReplicatedService instance, AuditTrail trail) {
-    ServiceOption.requireWriter(directory, instance.name());
+    JournalService.require(directory, instance.name());
     try (ProgressBar bar = progressOf(directory)) {
       new Audit(source, selection, trail).run(instance, bar);
     }

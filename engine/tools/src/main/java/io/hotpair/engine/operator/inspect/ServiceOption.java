@@ -1,7 +1,6 @@
 package io.hotpair.engine.operator.inspect;
 
 import io.hotpair.engine.config.SettingsException;
-import io.hotpair.engine.kernel.state.RulesRecord;
 import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.orderbook.sbe.MessageHeaderDecoder;
 import io.hotpair.engine.process.ServiceKind;
@@ -10,7 +9,6 @@ import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.sbe.OutputDecoder;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.scan.JournalScan;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -74,38 +72,9 @@ final class ServiceOption {
               + ", is not an order book operation. Give the journal's service with --service");
     }
     if (name == null && classPath.isEmpty()) {
-      requireWriter(directory, OrderBookService.class.getName());
+      JournalService.require(directory, OrderBookService.class.getName());
     }
     return choice();
-  }
-
-  /**
-   * Throws if the journal names another service, which may answer the same messages differently.
-   */
-  static void requireWriter(Path directory, String serviceName) {
-    String recorded = recordedName(directory);
-    String own = new String(RulesRecord.encodeName(serviceName), StandardCharsets.UTF_8);
-    if (!recorded.isEmpty() && !own.isEmpty() && !recorded.equals(own)) {
-      throw new JournalException(
-          directory
-              + ": it was written by the service '"
-              + recorded
-              + "'. Give that service with --service");
-    }
-  }
-
-  /** Returns the service's name from before the first operation, or an empty string. */
-  private static String recordedName(Path directory) {
-    try (JournalScan scan = JournalScan.open(directory)) {
-      while (scan.next() && scan.record().kind() != RecordKind.OPERATION) {
-        RecordFlyweight record = scan.record();
-        if (record.kind() == RecordKind.RULES && RecordText.hasForm(record)) {
-          return RulesRecord.serviceName(
-              record.buffer(), record.payloadOffset(), record.payloadLength());
-        }
-      }
-      return "";
-    }
   }
 
   /**
