@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.snapshot.SnapshotManager;
+import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
@@ -50,13 +53,21 @@ class OwnSnapshotTest {
         settings ->
             settings
                 .with(Setting.SNAPSHOT_REPLAY_RECORDS, 50)
-                .with(Setting.SNAPSHOT_PRIMARY_FACTOR, 0); // no snapshots while the node serves
+                .with(Setting.SNAPSHOT_PRIMARY_FACTOR, 0); // no scheduled snapshots
     try (PairHarness pair = PairHarness.ofPruningNodes(directory, changes).startAll();
         HotpairClient client = pair.connect(load)) {
       await("both nodes in their places", client::poll, pair::isWhole);
       load.offer(client, FEW);
       load.awaitAnswers(client);
       int primary = pair.primary();
+      Path snapshots = new SnapshotStore(pair.journal(primary)).directory();
+      Files.createFile(snapshots.resolve(SnapshotManager.REQUEST_NAME));
+      await(
+          "a last snapshot needs a proof (S6)",
+          client::poll,
+          () -> pair.hasEvent(primary, "snapshot"));
+      load.offer(client, FEW);
+      load.awaitAnswers(client);
       pair.stop(primary);
       long applied = pair.lastNumber(primary, "stopped", "applied");
       pair.start(primary);
