@@ -41,7 +41,7 @@ public enum NoticeCode {
           + " primary in that time, or needs a third snapshot.",
       "The primary keeps serving, but this node cannot take over or answer queries.",
       "Fix the cause that the notice names. If the node is only too slow, give it more CPU time or"
-          + " bandwidth, or reduce the clients' load until it has caught up. A link's backlog is load too, and may have to end first."),
+          + " bandwidth, or reduce the clients' load until it has caught up. Links slow down by themselves."),
   ROLE_PENDING(
       "The watchdog has not given this node a role.",
       "This node does not serve.",
@@ -213,10 +213,10 @@ public enum NoticeCode {
           + " `hotpair.dir`. Then find the first operation that differs with `hotpair"
           + " journal diff --replays` and `hotpair check`, and fix the service."),
   OPERATION_FAILED(
-      "The service threw an exception while it applied an operation.",
+      "The service threw an exception while it applied an operation, a timer or a session event.",
       "Every node stops at this record, and stops there again after a restart. Clients wait.",
-      "Install a build that can apply the operation. Or stop all nodes, run `hotpair"
-          + " skip SEQUENCE --why TEXT` on each node's host, and start them again."),
+      "Install a build that can apply the record. Or stop all nodes, run `hotpair"
+          + " skip SEQUENCE --why TEXT` on each node's host with the node's options, and start them again. The service then gets `onSkipped`. If the nodes stop at the same record again, repeat the skip."),
   NODE_STALLED(
       "A duty thread has made no progress for `hotpair.stall.timeout.ms`. Usually the service or"
           + " another callback hangs. The notice names the thread and its top stack frames.",
@@ -541,8 +541,8 @@ public enum NoticeCode {
       "See the notice's text."),
   LINK_UNDECLARED(
       "Another component has a link from one of this node's streams, but this node's configuration lacks that link.",
-      "The node keeps the link's outputs only until it restarts. If the other component is down then, outputs that it needs can be LOST.",
-      "Add the link to the system file, or call `ReplicaContext.feeds` on all replicas of this component. Then restart one node at a time. If the link was removed on purpose, restart the nodes too, or its outputs will fill the disk.");
+      "Outputs that the link needs can be LOST, because this node keeps them only until it restarts.",
+      "Find the component that reads the stream. Add its link to the system file, or call `ReplicaContext.feeds` on all replicas of this component. Then restart one node at a time. To remove the link instead, restart the other component without it first, and then these nodes, whose disks would otherwise fill.");
 
   private final String meaning;
   private final String impact;

@@ -78,7 +78,7 @@ public final class ApplyAgent implements Agent {
                 + ". Every node stops at this record, also after a restart. Install a"
                 + " fixed build, or stop all nodes and run 'hotpair skip "
                 + sequence
-                + " --why TEXT' on each node's host.");
+                + " --why TEXT' on each node's host, with the node's options.");
   }
 
   @Override

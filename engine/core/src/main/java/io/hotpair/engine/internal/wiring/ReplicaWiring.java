@@ -182,7 +182,7 @@ public final class ReplicaWiring {
     String state =
         "A link reads the stream '" + stream + "', but this node's configuration lacks it. ";
     log.notices()
-        .raise(code, "undeclaredLink." + stream, state + code.impact() + " " + code.action());
+        .raise(code, "undeclaredLink." + stream, code.impact() + " " + state + code.action());
   }
 
   private static long newSessionId() {
