@@ -71,7 +71,10 @@ public final class SkipCommand extends Subcommand {
       Supplier<ReplicatedService> services =
           () -> {
             ReplicatedService service = kind.newService();
-            JournalService.require(directory, service.name()); // another service would not throw
+            // Another service would not throw. A pruned journal's snapshot names its service.
+            if (journal.firstSequence() == 1) {
+              JournalService.require(directory, service.name());
+            }
             return service;
           };
       OperationSkipper.Skipped skipped =
