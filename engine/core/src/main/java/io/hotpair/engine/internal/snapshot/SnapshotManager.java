@@ -179,6 +179,7 @@ public final class SnapshotManager {
     if (current < failedGoal && failedGoal <= source.journal().lastSequence()) {
       return; // a test that ends before the failure would pass
     }
+    boolean isFailureOpen = store.openProof.hasSuspects() && !proof.state().isPassed();
     if (!proof.mayTry(source.rules())) {
       if (isRequested) {
         request.refuse(proofFailure + ". Deploy a build that restores its snapshots");
@@ -189,7 +190,7 @@ public final class SnapshotManager {
       }
     } else if (isRequested) {
       beginAtOrAfter(current, Purpose.REQUESTED);
-    } else if (snapshotBackoff.hasFailed() || (failedGoal > 0 && !proof.state().isPassed())) {
+    } else if (snapshotBackoff.hasFailed() || isFailureOpen) {
       // A quiet node may never reach another regular digest, and would keep reporting the failure.
       if (factor.getAsInt() > 0 && !snapshotBackoff.isWaiting(clock.nanoTime())) {
         beginAtOrAfter(current, Purpose.DUE);

@@ -131,11 +131,9 @@ public final class SnapshotProof {
       trialAt = isRepeat ? failedAt : halfway.getAsLong();
       become(State.PLANNED, "the trial follows record " + trialAt);
     }
-    return switch (state) {
-      case DUE -> goal; // Even an idle cluster stores no snapshot without a trial.
-      case PLANNED -> trialAt;
-      case TESTING, PROVEN, INCONCLUSIVE, WAIVED, FAILED -> NEVER;
-    };
+    // Even an idle cluster stores no snapshot without a trial.
+    trialAt = state == State.DUE ? goal : trialAt;
+    return state == State.DUE || state == State.PLANNED ? trialAt : NEVER;
   }
 
   /** Returns whether a snapshot may begin. */
@@ -174,9 +172,9 @@ public final class SnapshotProof {
   void onGoalReached(ShadowState instance) {
     if (state == State.TESTING) {
       OpenProof.Failure failed = open.failureOf(rules.service());
-      boolean isOtherTest = failed.goal() > failed.tested() && trialAt != failed.tested();
-      if (isOtherTest && !instance.hasAppliedOperation()) {
-        throw new SnapshotException("a proof has failed, and the next one waits for an operation");
+      boolean isIdle = failed.goal() > failed.tested() && !instance.hasAppliedOperation();
+      if (trialAt == failed.tested() ? instance.sequence() < failed.goal() : isIdle) {
+        throw new SnapshotException("a proof has failed, and the next one waits for operations");
       }
       passedNs = clock.nanoTime();
       boolean isFinal = instance.hasAppliedOperation() || attempts >= MAX_ATTEMPTS;

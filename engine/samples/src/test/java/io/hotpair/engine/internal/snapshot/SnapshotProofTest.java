@@ -417,6 +417,29 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
   }
 
   @Test
+  void shouldNotTestOnlyTheFailedVersionAfterAnUpgrade() {
+    digestInterval = RECORDS;
+    shownFrom = RECORDS + 50;
+    versionOfFix = 2;
+    launch(Mistake.OMITS_FIELD_OF_ANSWERS);
+    node.append(RECORDS + 100);
+    request();
+    node.maker.rules(ReplicatedState.RULES, 2);
+    restart(Mistake.OMITS_FIELD_OF_ANSWERS, Counter::new);
+    work();
+    assertFalse(files().contains("s" + RECORDS + "-e1"), events::toString);
+    assertTrue(events.size() > 1, "the node has tried again");
+  }
+
+  @Test
+  void shouldNotPassARepeatThatEndsBeforeTheFailure() throws IOException {
+    Files.writeString(directory.resolve("PROOF"), "1 500 9000 500");
+    launch(Mistake.NONE);
+    appendAndWork();
+    assertEquals(List.of("not taken"), events);
+  }
+
+  @Test
   void shouldNotLetAnIdleTrialOutweighAFailure() throws IOException {
     Files.writeString(directory.resolve("PROOF"), "1 500 900 500\n");
     launch(Mistake.OMITS_FIELD_OF_ANSWERS);
