@@ -56,8 +56,11 @@ final class ProofChecks {
   }
 
   /** Returns whether this launch has a reason not to take a snapshot. */
-  boolean explainsFailure() {
-    return obstacle != Obstacle.NONE;
+  boolean explainsFailure(String message) {
+    // After an earlier launch's failure, a test without operations does not count.
+    return obstacle != Obstacle.NONE
+        || (sim.parameters().has(Fault.FAULTY_SNAPSHOTS)
+            && message.contains("waits for operations"));
   }
 
   void onTransition(SnapshotProof.State to) {

@@ -193,7 +193,9 @@ final class StorageTasks {
         }
       }
       case "snapshotFailed", "storageTaskFailed" -> {
-        if (!hasFault() && !(name.equals("snapshotFailed") && proofs.explainsFailure())) {
+        if (!hasFault()
+            && !(name.equals("snapshotFailed")
+                && proofs.explainsFailure(Arrays.toString(keyValues)))) {
           fail("storage-tasks-succeed", keyValues);
         }
       }
