@@ -27,6 +27,9 @@ public final class TimerFeed {
   private static final int MIN_SLOTS_FOR_OPERATIONS = 4;
   private static final int SLOTS_PER_SLOT_FOR_OPERATIONS = 1024;
 
+  /** In a tiny ring, four slots leave the timers too little room to make up a backlog. */
+  private static final int SMALL_RING_SHARE = 24;
+
   private final LongSupplier backlog;
   private final TimerTable timers;
   private final SharedRole sharedRole;
@@ -63,7 +66,8 @@ public final class TimerFeed {
     this.sharedRole = sharedRole;
     this.clocks = clocks;
     clock = new ReplicatedClock(clocks.wall(), clocks.monotonic().nanoTime());
-    maxInFlight = slots - Math.max(MIN_SLOTS_FOR_OPERATIONS, slots / SLOTS_PER_SLOT_FOR_OPERATIONS);
+    int least = Math.max(1, Math.min(MIN_SLOTS_FOR_OPERATIONS, slots / SMALL_RING_SHARE));
+    maxInFlight = slots - Math.max(least, slots / SLOTS_PER_SLOT_FOR_OPERATIONS);
     UnsafeBuffer deadline = new UnsafeBuffer(new byte[Long.BYTES]);
     due =
         (correlationId, deadlineNs) -> {
