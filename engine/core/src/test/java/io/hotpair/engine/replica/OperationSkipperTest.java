@@ -136,12 +136,7 @@ class OperationSkipperTest implements StrictListener {
   @Test
   void shouldResumeOnceEveryNodeSkipsTheOperation() throws IOException {
     offer(POISON);
-    await(
-        "both have stopped",
-        client::poll,
-        () -> pair.failure(0) != null && pair.failure(1) != null);
-    pair.stop(0);
-    pair.stop(1);
+    awaitBothFailures();
 
     for (int node = 0; node < 2; node++) {
       assertRefused("without an exception", node, poisoned.first() - 1);
@@ -159,12 +154,7 @@ class OperationSkipperTest implements StrictListener {
   @Test
   void shouldSkipATimerAndTellTheService() throws IOException {
     offer(POISONED_TIMER);
-    await(
-        "both have stopped",
-        client::poll,
-        () -> pair.failure(0) != null && pair.failure(1) != null);
-    pair.stop(0);
-    pair.stop(1);
+    awaitBothFailures();
 
     long sequence = firstTimer();
     for (int node = 0; node < 2; node++) {
@@ -173,6 +163,15 @@ class OperationSkipperTest implements StrictListener {
     pair.startAll();
 
     assertContinues(OPERATIONS + POISONED_TIMER + SKIP_BONUS, OPERATIONS + 1);
+  }
+
+  private void awaitBothFailures() {
+    await(
+        "both have stopped",
+        client::poll,
+        () -> pair.failure(0) != null && pair.failure(1) != null);
+    pair.stop(0);
+    pair.stop(1);
   }
 
   private long firstTimer() {

@@ -92,8 +92,8 @@ public final class NodeMonitor {
     // Others only seem silent during this node's own pause, which has a notice of its own.
     resumedNs = nowNs - lastDutyNs >= PAUSE_NS ? nowNs : resumedNs;
     lastDutyNs = nowNs;
-    if (!registration.isRefused()
-        && nowNs - resumedNs >= PAUSE_NS) { // a refused node has already reported the reason
+    // A refused node has already reported the reason.
+    if (!registration.isRefused() && nowNs - resumedNs >= PAUSE_NS) {
       notices.update(
           protocol.role(),
           protocol.watchdogSilentNs(nowNs),

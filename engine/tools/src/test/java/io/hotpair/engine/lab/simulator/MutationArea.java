@@ -26,6 +26,7 @@ record MutationArea(String name, List<String> classes, List<String> tests) {
           "internal.snapshot.SnapshotFailureTest",
           "internal.snapshot.SnapshotFileTest",
           "internal.snapshot.SnapshotProofTest",
+          "internal.snapshot.Proof*Test",
           "kernel.node.catchup.SnapshotReceiverTest",
           "kernel.node.membership.Repair*Test",
           "kernel.outputs.CopiedOutputsTest",

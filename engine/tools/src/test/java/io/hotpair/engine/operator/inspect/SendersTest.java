@@ -1,9 +1,11 @@
 package io.hotpair.engine.operator.inspect;
 
+import static io.hotpair.engine.cli.CommandRun.assertRefused;
 import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.cli.CommandRun;
 import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.kernel.state.AnswerOutput;
@@ -151,7 +153,7 @@ class SendersTest {
   }
 
   @Test
-  void shouldNotReplayAnotherServicesJournalWithTheOrderBook() {
+  void shouldNotRunTheOrderBookOnAnotherServicesJournal() {
     node = temp.resolve("node");
     UnsafeBuffer rules = new UnsafeBuffer(new byte[RulesEncoder.BLOCK_LENGTH + "venue".length()]);
     new RulesEncoder().wrap(rules, 0).hotpair(8).service(1).formerHotpair(1).formerService(1);
@@ -161,6 +163,10 @@ class SendersTest {
     ToolRun run = ToolRun.of("replay", node);
     assertTrue(run.exitCode() != 0);
     assertContains(run.err(), "written by the service 'venue'", "--service");
+
+    maker.close();
+    List<String> skip = List.of("skip", "2", "--why=test", "--set=hotpair.cluster=test");
+    assertRefused(1, CommandRun.of(skip, "--set=hotpair.dir=" + node), "the service 'venue'");
   }
 
   @Test
