@@ -86,7 +86,8 @@ final class CompareCommand extends RateCommand {
       case LATENCY, COST ->
           measure(systems, SlicedRig.ifWarm(latencyRig(count, measure == Measure.COST)));
       case THROUGHPUT -> measure(systems, search.rig(load, count));
-      case SATURATION -> measure(systems, SlicedRig.ifWarm(saturation.rig(load, count)));
+      case SATURATION ->
+          measure(saturation.reached(systems), SlicedRig.ifWarm(saturation.rig(load, count)));
       case FAILOVER -> measure(systems, failover.rig(load, count, rates.get(0)));
       case REPLAY -> measure(systems, new ReplayRig(load.options(count), rates.get(0)));
       case BURST -> measure(systems, burst.rig(load, count, rates.get(0)));

@@ -89,8 +89,8 @@ final class LoadArguments {
   @Option(
       names = "--warm-up",
       description =
-          "Maximum seconds of warm-up load per run. 0 measures cold processes. Default: 40, or"
-              + " with --quick what fits in two minutes.")
+          "Maximum seconds of warm-up load per run. 0 measures cold processes. Default: 40, 180"
+              + " for the saturated rate, or with --quick what fits in two minutes.")
   private Double warmUp;
 
   @Option(
@@ -186,13 +186,18 @@ final class LoadArguments {
    *     share two minutes.
    */
   LoadOptions options(int loads) {
+    return options(loads, WARM_UP_S);
+  }
+
+  /** Like {@link #options(int)}, with another default for the longest warm-up. */
+  LoadOptions options(int loads, double warmUpSeconds) {
     return new LoadOptions(
         size,
         headline(),
         seed,
         clients,
         runs(),
-        warmUp != null ? warmUp : isQuick ? quickWarmUpSeconds(loads) : WARM_UP_S,
+        warmUp != null ? warmUp : isQuick ? quickWarmUpSeconds(loads) : warmUpSeconds,
         seconds != null ? seconds : isQuick ? QUICK_SECONDS : SECONDS,
         directory);
   }

@@ -1,12 +1,12 @@
 package io.hotpair.benchmarks;
 
-import io.hotpair.benchmarks.meter.Builds;
 import io.hotpair.benchmarks.meter.Figure;
 import io.hotpair.benchmarks.meter.MeterBenchmark;
 import io.hotpair.benchmarks.report.TerminalReport;
 import io.hotpair.benchmarks.result.BenchResult;
 import io.hotpair.benchmarks.result.Machine;
 import io.hotpair.benchmarks.result.RunResult;
+import io.hotpair.benchmarks.system.Builds;
 import io.hotpair.benchmarks.system.TradingDay;
 import io.hotpair.engine.command.BuildVersion;
 import io.hotpair.engine.lab.harness.JavaCommand;

@@ -17,7 +17,6 @@ import io.hotpair.benchmarks.trace.StageRig;
 import io.hotpair.benchmarks.trace.TracedNode;
 import io.hotpair.engine.command.BuildVersion;
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.session.SessionName;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -109,7 +108,7 @@ abstract class RigCommand implements Runnable {
 
     @Override
     public void run() {
-      measure(List.of(load.hotpair()), saturation.rig(load, 1));
+      measure(saturation.reached(List.of(load.hotpair())), saturation.rig(load, 1));
     }
   }
 
@@ -203,14 +202,11 @@ abstract class RigCommand implements Runnable {
 
     @Override
     public void run() {
-      if (users < 1 || users > SessionName.MAX_NAMES) {
-        throw new IllegalArgumentException("--users must be from 1 to " + SessionName.MAX_NAMES);
-      }
       HotpairSystem cluster = load.hotpair();
       measure(
           List.of(
-              new GatewaySystem(cluster.name(), cluster, users),
-              new GatewaySystem(cluster.name() + " one user", cluster, 1)),
+              GatewaySystem.of(cluster, users),
+              new GatewaySystem(cluster.name() + " one user", cluster, 1, null)),
           new TradersRig(load.options(2), rate));
     }
   }

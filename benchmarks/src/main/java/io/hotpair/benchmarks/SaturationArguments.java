@@ -2,11 +2,16 @@ package io.hotpair.benchmarks;
 
 import io.hotpair.benchmarks.rig.SaturationRig;
 import io.hotpair.benchmarks.rig.SteadyRig;
+import io.hotpair.benchmarks.system.BenchSystem;
+import io.hotpair.benchmarks.system.GatewaySystem;
 import java.util.List;
 import picocli.CommandLine.Option;
 
 /** Options of the closed loop that measures the saturated rate. */
 final class SaturationArguments {
+  /** Saturated cores leave the JIT compilers little time. The warm-up ends once they are quiet. */
+  private static final double MAX_WARM_UP_S = 180;
+
   @Option(
       names = "--sessions",
       split = ",",
@@ -23,7 +28,27 @@ final class SaturationArguments {
       defaultValue = "4096")
   private int inFlight;
 
+  @Option(
+      names = "--traders",
+      paramLabel = "COUNT",
+      description =
+          "For the saturated rate, send the load through a gateway with this many users, instead of --sessions.")
+  private Integer traders;
+
+  /** Returns the systems as the load reaches them. */
+  List<BenchSystem> reached(List<BenchSystem> systems) {
+    return traders == null
+        ? systems
+        : systems.stream().<BenchSystem>map(system -> GatewaySystem.of(system, traders)).toList();
+  }
+
   SteadyRig rig(LoadArguments load, int systems) {
-    return new SaturationRig(load.options(systems * sessions.size()), sessions, inFlight);
+    if (traders != null && load.isHeadline()) {
+      throw new IllegalArgumentException(
+          "--traders cannot run the headline workload. Omit --headline and --orders");
+    }
+    List<Integer> counts = traders == null ? sessions : List.of(1);
+    return new SaturationRig(
+        load.options(systems * counts.size(), MAX_WARM_UP_S), counts, inFlight);
   }
 }

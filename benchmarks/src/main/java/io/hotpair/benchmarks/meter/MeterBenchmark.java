@@ -1,5 +1,6 @@
 package io.hotpair.benchmarks.meter;
 
+import io.hotpair.benchmarks.system.Builds;
 import io.hotpair.benchmarks.system.Scratch;
 import io.hotpair.benchmarks.system.TradingDay;
 import io.hotpair.engine.process.FreePorts;

@@ -1,5 +1,6 @@
 package io.hotpair.benchmarks.rig;
 
+import io.hotpair.benchmarks.system.RunningSystem;
 import io.hotpair.engine.internal.warmup.CompilerThreads;
 import io.hotpair.engine.internal.warmup.CompilerWatch;
 import java.nio.file.Path;
@@ -34,8 +35,13 @@ final class JitActivity {
 
   /** Starts observing both. */
   static JitActivity ofClientAnd(Trial trial) {
+    return ofClientAnd(trial.system(), trial::poll);
+  }
+
+  /** {@code poll} keeps the clients alive while other hosts are asked. */
+  static JitActivity ofClientAnd(RunningSystem system, Runnable poll) {
     LongSupplier client = clientMs();
-    LongSupplier servers = serversMs(trial);
+    LongSupplier servers = system.cpuMs(CompilerThreads.ANY, poll);
     return new JitActivity(() -> client.getAsLong() + servers.getAsLong());
   }
 

@@ -10,17 +10,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /**
  * Resource usage as reported by Linux.
  *
  * <p>CPU time is user plus system time. The nodes' CPU time includes the watchdog, and the client
  * is the current process. Resident memory includes shared memory. Disk usage is the space allocated
- * in one directory. Loopback bytes, interrupts and context switches are totals for the machine.
+ * in one directory. Loopback bytes, interrupts and context switches are totals for the machine. The
+ * machine's CPU time also includes the kernel's threads, which write to the disk.
  */
 public record ResourceUse(
     long nodesCpuMs,
     long clientCpuMs,
+    long machineCpuMs,
     long residentKb,
     long largestResidentKb,
     long wireBytes,
@@ -48,6 +51,7 @@ public record ResourceUse(
       return new ResourceUse(
           cpuMs,
           cpuMs(Files.readString(PROC.resolve("self/stat"))),
+          busyMs(machine.get(0)),
           residentKb,
           largest,
           number(Files.readAllLines(PROC.resolve("net/dev")), "lo:"),
@@ -72,6 +76,7 @@ public record ResourceUse(
     figures.put("nodes CPU ms/100k", nodes);
     figures.put("client CPU ms/100k", client);
     figures.put("all CPU ms/100k", nodes + client);
+    figures.put("machine CPU ms/100k", (machineCpuMs - before.machineCpuMs) / units);
     figures.put("nodes RSS MiB", residentKb / KB_PER_MB);
     figures.put("largest RSS MiB", largestResidentKb / KB_PER_MB);
     figures.put("wire bytes/op", (wireBytes - before.wireBytes) / (double) operations);
@@ -95,6 +100,14 @@ public record ResourceUse(
   static long cpuMs(String stat) {
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
     return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) * MS_PER_TICK;
+  }
+
+  /** Parses the time for which the cores were busy from the first line of /proc/stat. */
+  static long busyMs(String line) {
+    String[] fields = line.split("\\s+", -1);
+    // user, nice, system, irq and softirq
+    return IntStream.of(1, 2, 3, 6, 7).mapToLong(at -> Long.parseLong(fields[at])).sum()
+        * MS_PER_TICK;
   }
 
   /** Returns the first number on the line that starts with the given label. */

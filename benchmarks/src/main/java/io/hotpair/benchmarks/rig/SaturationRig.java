@@ -29,6 +29,9 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
   /** The warm-up alternates load and rest, because saturated cores starve the JIT compilers. */
   private static final double WARM_UP_STEP_S = 0.25;
 
+  /** A sample of the compilers covers a second of load. */
+  private static final int STEPS_PER_SAMPLE = 4;
+
   public SaturationRig {
     sessions = sessions.stream().distinct().sorted().toList();
     if (sessions.stream()
@@ -101,10 +104,14 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
       for (; connected < sessions.get(load); connected++) {
         loop.connect(system::connect);
       }
-      double seconds = options.warmUpSeconds() / (load == 0 ? 1 : 4);
-      long endNs = System.nanoTime() + (long) (seconds * TimeUnit.SECONDS.toNanos(1));
-      while (System.nanoTime() - endNs < 0) {
+      long endNs =
+          System.nanoTime() + (long) (options.warmUpSeconds() * TimeUnit.SECONDS.toNanos(1));
+      JitActivity jit = JitActivity.ofClientAnd(system, loop::poll);
+      for (int step = 1; System.nanoTime() - endNs < 0; step++) {
         saturate(WARM_UP_STEP_S);
+        if (step % STEPS_PER_SAMPLE == 0 && jit.isQuiet(System.nanoTime())) {
+          return;
+        }
       }
     }
 
@@ -116,6 +123,7 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
       long disruptions = system.awaitRedundancy(loop::poll);
       Optional<ResourceUse> before = resources();
       SnapshotActivity snapshots = new SnapshotActivity(system, loop::poll);
+      JitActivity jit = JitActivity.ofClientAnd(system, loop::poll);
       long offeredBefore = loop.offered();
       long receivedBefore = received();
       long startNs = System.nanoTime();
@@ -125,6 +133,9 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
       figures.put("answers/s", count * (double) TimeUnit.SECONDS.toNanos(1) / tookNs);
       figures.put("outputs/op", (received() - receivedBefore) / (double) count);
       before.ifPresent(start -> figures.putAll(atLastOutput.orElseThrow().costSince(start, count)));
+      figures.put(
+          "compilers % of a core",
+          100.0 * TimeUnit.MILLISECONDS.toNanos(jit.sampleMs()) / (System.nanoTime() - startNs));
       figures.putAll(snapshots.figures());
       system.requireUndisrupted(disruptions);
       if (connected == 1) { // the order of several sessions' operations is unknown

@@ -4,6 +4,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.lab.harness.ChildProcess;
 import io.hotpair.engine.lab.harness.Site;
 import io.hotpair.engine.lab.harness.load.LoadTarget;
+import io.hotpair.engine.session.SessionName;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +17,10 @@ import java.util.stream.IntStream;
  * A Hotpair cluster whose load comes through a SoupBinTCP gateway in another process.
  *
  * @param users how many users share the load of one client, or 0 if each client is one user
+ * @param build the build that runs all processes, or null for this one
  */
-public record GatewaySystem(String name, HotpairSystem cluster, int users) implements BenchSystem {
+public record GatewaySystem(String name, HotpairSystem cluster, int users, OtherBuild build)
+    implements BenchSystem {
   private static final String GATEWAY = "gateway";
   private static final Pattern PORT = Pattern.compile("listens on [0-9.]+:([0-9]+)");
   private static final int MAX_CLIENTS = 256;
@@ -26,12 +29,28 @@ public record GatewaySystem(String name, HotpairSystem cluster, int users) imple
   private static final String HEAP = "-Xms1g";
 
   public GatewaySystem(HotpairSystem cluster) {
-    this(cluster.name() + " gateway", cluster, 0);
+    this(cluster.name() + " gateway", cluster, 0, null);
+  }
+
+  /** Returns a Hotpair cluster of any build, behind a gateway with this many users. */
+  public static GatewaySystem of(BenchSystem system, int users) {
+    if (users < 1 || users > SessionName.MAX_NAMES) {
+      throw new IllegalArgumentException(
+          "the number of users must be from 1 to " + SessionName.MAX_NAMES);
+    }
+    if (system instanceof OtherBuild other) {
+      return new GatewaySystem(other.name(), other.cluster(), users, other);
+    }
+    if (system instanceof HotpairSystem own) {
+      return new GatewaySystem(own.name(), own, users, null);
+    }
+    throw new IllegalArgumentException(system.name() + " has no gateway. Omit --peer");
   }
 
   @Override
   public Map<String, String> settings() {
-    Map<String, String> shown = new LinkedHashMap<>(cluster.settings());
+    Map<String, String> shown =
+        new LinkedHashMap<>(build == null ? cluster.settings() : build.settings());
     if (users > 0) {
       shown.put("users", Integer.toString(users));
       shown.merge("jvm", HEAP + " for the nodes and the gateway", (jvm, heap) -> jvm + ", " + heap);
@@ -42,9 +61,11 @@ public record GatewaySystem(String name, HotpairSystem cluster, int users) imple
   private List<String> command(Site site, String name, boolean isFirst) {
     List<String> command =
         name.equals(GATEWAY) ? gatewayCommand(site) : site.command(name, isFirst);
-    return users == 0 || name.equals(Site.WATCHDOG)
-        ? command
-        : ChildJava.withOptions(command, List.of(HEAP));
+    boolean hasHeap = users > 0 && !name.equals(Site.WATCHDOG);
+    if (build != null) {
+      return build.command(command, hasHeap ? HEAP : "");
+    }
+    return hasHeap ? ChildJava.withOptions(command, List.of(HEAP)) : command;
   }
 
   @Override

@@ -7,11 +7,29 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.lab.harness.load.HotpairTarget;
 import io.hotpair.engine.lab.harness.load.LoadTarget;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /** Connects clients to a Hotpair cluster. The polling thread also runs their media drivers. */
-final class HotpairClients {
-  private HotpairClients() {}
+public final class HotpairClients implements Clients {
+  @Override
+  public LoadTarget connect(
+      Map<String, String> given, LoadTarget.AnswerSink sink, Recipients recipients) {
+    Settings settings = Settings.defaults();
+    for (Map.Entry<String, String> entry : given.entrySet()) {
+      settings = settings.withWritten(entry.getKey(), entry.getValue());
+    }
+    return recipients == null ? connect(settings, sink) : connect(settings, sink, recipients);
+  }
+
+  /** Returns settings in the form that {@link Clients} takes. */
+  static Map<String, String> given(Settings settings) {
+    return Stream.of(Setting.values())
+        .filter(settings::isGiven)
+        .collect(Collectors.toMap(Setting::key, settings::get));
+  }
 
   /** Connects a client. With {@link PublishingService}, the client also receives its outputs. */
   static LoadTarget connect(Settings settings, LoadTarget.AnswerSink sink) {
@@ -23,7 +41,8 @@ final class HotpairClients {
   }
 
   /** Connects the client and the subscriber of the headline workload. */
-  static LoadTarget connect(Settings settings, LoadTarget.AnswerSink sink, Recipients recipients) {
+  private static LoadTarget connect(
+      Settings settings, LoadTarget.AnswerSink sink, Recipients recipients) {
     ClientContext owner =
         new ClientContext()
             .settings(onOneThread(settings))

@@ -22,6 +22,7 @@ class HotpairProcesses extends RunningSystem {
   private static final int MOVE_TIMEOUT_S = 10;
 
   final Site site;
+  private final Clients clients;
   private final PairObserver observer;
   private final Map<Integer, Long> restartedNs = new HashMap<>();
 
@@ -33,7 +34,12 @@ class HotpairProcesses extends RunningSystem {
   }
 
   HotpairProcesses(Scratch scratch, Site site, ProcessFleet.Commands commands) {
-    super(scratch, site.processes(), commands, sink -> connect(site, sink));
+    this(scratch, site, commands, new HotpairClients());
+  }
+
+  HotpairProcesses(Scratch scratch, Site site, ProcessFleet.Commands commands, Clients clients) {
+    super(scratch, site.processes(), commands, sink -> connect(site, clients, sink, null));
+    this.clients = clients;
     this.site = site;
     observer = new PairObserver(site.pair());
     site.processes().forEach(name -> hosts().follow(name, site.pair().eventsOf(name)));
@@ -53,15 +59,15 @@ class HotpairProcesses extends RunningSystem {
         .ask(nodeId, MoveRequests.ANY, MOVE_TIMEOUT_S);
   }
 
-  private static LoadTarget connect(Site site, LoadTarget.AnswerSink sink) {
+  private static LoadTarget connect(
+      Site site, Clients clients, LoadTarget.AnswerSink sink, Recipients recipients) {
     site.testbed().enterClient();
-    return HotpairClients.connect(site.clientSettings(), sink);
+    return clients.connect(HotpairClients.given(site.clientSettings()), sink, recipients);
   }
 
   @Override
   public LoadTarget connect(LoadTarget.AnswerSink sink, Recipients recipients) {
-    site.testbed().enterClient();
-    return HotpairClients.connect(site.clientSettings(), sink, recipients);
+    return connect(site, clients, sink, recipients);
   }
 
   @Override

@@ -8,11 +8,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A cluster whose nodes and watchdog come from another build of Hotpair. That build's launcher
- * starts them on this JDK, with its own JVM options and default settings. The client is this
- * build's.
+ * starts them on this JDK, with its own JVM options and default settings. The clients are that
+ * build's too.
  *
  * @param cluster the settings and the core placement
  */
@@ -44,6 +45,8 @@ public record OtherBuild(HotpairSystem cluster, Path launcher) implements BenchS
     Map<String, String> shown = cluster.settings();
     shown.put("jvm", "the options of its launcher");
     shown.put("launcher", launcher.toString());
+    shown.put(
+        "client", jars().isEmpty() ? "this build's, because the launcher has no jars" : "its own");
     return shown;
   }
 
@@ -51,17 +54,31 @@ public record OtherBuild(HotpairSystem cluster, Path launcher) implements BenchS
   public RunningSystem start(Scratch scratch) {
     Site site = cluster.site(scratch);
     ProcessFleet.Commands commands = (name, isFirst) -> command(site.command(name, isFirst));
-    return new HotpairProcesses(scratch, site, commands).launch();
+    Clients clients = jars().map(BuildLoader::clientsOf).orElseGet(HotpairClients::new);
+    return new HotpairProcesses(scratch, site, commands, clients).launch();
+  }
+
+  private Optional<List<Path>> jars() {
+    return Builds.find(launcher);
   }
 
   /** Converts one of this build's Java command lines into a call of the other launcher. */
   public List<String> command(List<String> own) {
+    return command(own, "");
+  }
+
+  /** Like {@link #command(List)}, with further JVM options. */
+  List<String> command(List<String> own, String options) {
     List<String> command =
         new ArrayList<>(
             List.of(
                 "env",
                 "JAVA_HOME=" + JavaCommand.JAVA_HOME,
                 HotpairSystem.warmUpVariable(),
+                "HOTPAIR_JAVA_OPTIONS="
+                    + System.getenv().getOrDefault("HOTPAIR_JAVA_OPTIONS", "")
+                    + " "
+                    + options,
                 launcher.toString()));
     command.addAll(own.subList(own.indexOf(JavaCommand.MAIN_CLASS) + 1, own.size()));
     return command;

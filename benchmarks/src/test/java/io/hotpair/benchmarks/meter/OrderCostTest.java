@@ -3,6 +3,7 @@ package io.hotpair.benchmarks.meter;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.benchmarks.system.Builds;
 import io.hotpair.benchmarks.system.Scratch;
 import io.hotpair.benchmarks.system.TradingDay;
 import io.hotpair.engine.process.FreePorts;

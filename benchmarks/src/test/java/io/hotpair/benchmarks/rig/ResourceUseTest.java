@@ -20,4 +20,9 @@ final class ResourceUseTest {
     assertEquals(12345, ResourceUse.number(lines, "lo:"));
     assertThrows(CommandException.class, () -> ResourceUse.number(lines, "wlan:"));
   }
+
+  @Test
+  void shouldCountNeitherIdleNorStolenTimeAsBusy() {
+    assertEquals(1_110, ResourceUse.busyMs("cpu  100 1 5 9000 800 2 3 70 0 0"));
+  }
 }

@@ -1,6 +1,5 @@
-package io.hotpair.benchmarks.meter;
+package io.hotpair.benchmarks.system;
 
-import io.hotpair.benchmarks.system.TradingDay;
 import io.hotpair.engine.flow.OperationSource;
 import java.io.File;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -31,17 +31,24 @@ public final class Builds {
    * @throws IllegalArgumentException if there are no jars.
    */
   public static List<Path> at(Path home) {
+    return find(home)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    home + " has no jars. Name an unpacked Hotpair archive, or a built checkout"));
+  }
+
+  /** Like {@link #at}, but the result is empty if there are no jars. */
+  static Optional<List<Path>> find(Path home) {
     Path root = Files.isRegularFile(home) ? home.toAbsolutePath().getParent() : home;
-    Path lib =
-        Stream.of("lib", "engine/dist/target/lib")
-            .map(root::resolve)
-            .filter(Files::isDirectory)
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        home
-                            + " has no jars. Name an unpacked Hotpair archive, or a built checkout"));
+    return Stream.of("lib", "engine/dist/target/lib")
+        .map(root::resolve)
+        .filter(Files::isDirectory)
+        .findFirst()
+        .map(Builds::jarsIn);
+  }
+
+  private static List<Path> jarsIn(Path lib) {
     try (Stream<Path> files = Files.list(lib)) {
       return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
     } catch (IOException e) {
