@@ -52,7 +52,7 @@ final class DriverTurns {
     }
   }
 
-  /** Sends the next datagram of each stream, at the time of the last turn. */
+  /** Sends the next datagram or burst of each stream, at the time of the last turn. */
   void send() {
     clock.hold();
     try {

@@ -9,6 +9,7 @@ import io.hotpair.transport.memory.BufferNeed;
 import io.hotpair.transport.memory.ClientCapacity;
 import io.hotpair.transport.memory.SharedMemory;
 import io.hotpair.transport.memory.StreamBudget;
+import io.hotpair.transport.socket.Bursts;
 import io.hotpair.transport.socket.Gate;
 import io.hotpair.transport.socket.IdleSignals;
 import io.hotpair.transport.socket.ImageAdmission;
@@ -30,6 +31,7 @@ final class EmbeddedDriver implements AutoCloseable {
   private final ClientCapacity room;
   private final MediaDriver driver;
   private final TurnClock turnClock = new TurnClock();
+  private final Bursts bursts = new Bursts();
   private final SteadyInvoker invoker;
 
   /** Starts the driver. {@code sockets} is null if the driver has its own threads. */
@@ -51,7 +53,9 @@ final class EmbeddedDriver implements AutoCloseable {
       driver = launch(context, counters, keys, sockets);
       AgentInvoker shared = driver.sharedAgentInvoker();
       invoker =
-          shared == null ? null : new SteadyInvoker(shared, driver.context().countedErrorHandler());
+          shared == null
+              ? null
+              : new SteadyInvoker(shared, driver.context().countedErrorHandler(), bursts::send);
       if (budget != null) {
         budget.sample();
       } else if (need != null) {
@@ -91,7 +95,7 @@ final class EmbeddedDriver implements AutoCloseable {
                     new ReceiveEndpoint(channel, dispatcher, status, settings, policy, sockets))
             .sendChannelEndpointSupplier(
                 (channel, status, settings) ->
-                    new SendEndpoint(channel, status, settings, senders, sockets, warnings))
+                    new SendEndpoint(channel, status, settings, senders, sockets, bursts, warnings))
             .threadingMode(context.threadingMode)
             .conductorIdleStrategy(context.idleStrategy.get())
             .senderIdleStrategy(context.idleStrategy.get())
@@ -105,7 +109,8 @@ final class EmbeddedDriver implements AutoCloseable {
     }
     try {
       return MediaDriver.launch(
-          IdleSignals.configureTimeouts(context.driverAdjustment.apply(driverContext)));
+          bursts.afterEachCycle(
+              IdleSignals.configureTimeouts(context.driverAdjustment.apply(driverContext))));
     } catch (Exception e) { // Aeron throws checked exceptions without declaring them
       throw new TransportException(
           "cannot start the media driver in "

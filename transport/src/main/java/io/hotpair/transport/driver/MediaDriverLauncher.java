@@ -123,7 +123,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
     }
   }
 
-  /** Sends the next datagram of each stream now, unless the driver has its own threads. */
+  /** Sends the next datagram or burst of each stream now, unless the driver has its own threads. */
   public void send() {
     if (turns != null) {
       synchronized (lock) {
@@ -222,9 +222,9 @@ public final class MediaDriverLauncher implements AutoCloseable {
 
   /**
    * Runs up to 16 duty cycles in a row, for as long as there is work. It sends before it polls, and
-   * returns at once with a lone datagram. The driver sends one datagram per stream in each cycle,
-   * so batching drains a backlog without running the caller's whole loop for each datagram. A time
-   * limit ends the batch early enough for heartbeats, even with thousands of streams.
+   * returns at once with a lone datagram. The driver sends one datagram or burst per stream in each
+   * cycle, so batching drains a backlog without running the caller's whole loop for each datagram.
+   * A time limit ends the batch early enough for heartbeats, even with thousands of streams.
    *
    * @return the work count of the last cycle, which is 0 if no work is left.
    * @throws TransportException if the driver is gone.

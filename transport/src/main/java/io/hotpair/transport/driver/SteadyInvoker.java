@@ -1,5 +1,6 @@
 package io.hotpair.transport.driver;
 
+import java.util.function.IntSupplier;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
@@ -15,10 +16,17 @@ import org.jspecify.annotations.NullMarked;
 final class SteadyInvoker extends AgentInvoker {
   private final AgentInvoker owner;
   private final ErrorHandler errorHandler;
+  private final IntSupplier afterwards;
 
   /** {@code owner} has started the agent, and closes it. */
   SteadyInvoker(AgentInvoker owner, ErrorHandler errorHandler) {
+    this(owner, errorHandler, () -> 0);
+  }
+
+  /** {@code afterwards} runs after each duty cycle, and returns its work count. */
+  SteadyInvoker(AgentInvoker owner, ErrorHandler errorHandler, IntSupplier afterwards) {
     super(errorHandler, null, owner.agent());
+    this.afterwards = afterwards;
     this.owner = owner;
     this.errorHandler = errorHandler;
   }
@@ -35,7 +43,7 @@ final class SteadyInvoker extends AgentInvoker {
     }
     boolean wasInterrupted = Thread.interrupted(); // it would close the files of new streams
     try {
-      return part.doWork();
+      return part.doWork() + afterwards.getAsInt();
     } catch (AgentTerminationException e) {
       errorHandler.onError(e);
       owner.close();

@@ -35,16 +35,20 @@ final class Destinations {
   /** Longer than name servers disagree after a change, because of their caches. */
   static final long OVERLAP_NS = TimeUnit.MINUTES.toNanos(1);
 
-  /** The methods return the number of bytes sent, which is 0 if the socket's buffer is full. */
+  /** How long a destination gets no bursts after the kernel has refused one. Routes can change. */
+  static final long REFUSAL_NS = TimeUnit.SECONDS.toNanos(10);
+
+  /** The methods work like {@link SendingSocket#send}. */
   interface Sockets {
     /** Uses the socket on which the receivers' replies are read. */
-    int sendShared(ByteBuffer datagram, InetSocketAddress to) throws IOException;
+    int sendShared(ByteBuffer bytes, int segmentLength, InetSocketAddress to) throws IOException;
 
     /**
      * Uses a socket whose buffer holds only the datagrams for the destination with this index.
      * Former addresses share the index -1.
      */
-    int sendSeparately(int index, ByteBuffer datagram, InetSocketAddress to) throws IOException;
+    int sendSeparately(int index, ByteBuffer bytes, int segmentLength, InetSocketAddress to)
+        throws IOException;
   }
 
   private static final class Destination {
@@ -52,6 +56,7 @@ final class Destinations {
     private final String name;
 
     private final InetSocketAddress address;
+    private final boolean isGroup;
     private long heardNs;
     private boolean isFailing;
     private long failingSinceNs;
@@ -59,15 +64,27 @@ final class Destinations {
     private long slowUntilNs;
     private final long sinceNs;
 
+    private long noBurstsUntilNs;
+
     /** The name's previous address, which also gets the datagrams, or null. */
     private Destination former;
 
     private Destination(String name, InetSocketAddress address, long nowNs) {
       this.name = name;
       this.address = address;
+      isGroup = !address.isUnresolved() && address.getAddress().isMulticastAddress();
       sinceNs = nowNs;
       heardNs = nowNs - SILENCE_NS;
       slowUntilNs = nowNs;
+      noBurstsUntilNs = nowNs;
+    }
+
+    private boolean takesBursts(long nowNs) {
+      return !isFailing && !isSilent(nowNs) && nowNs - noBurstsUntilNs >= 0;
+    }
+
+    private void suspendBursts(long untilNs) {
+      noBurstsUntilNs = untilNs - noBurstsUntilNs > 0 ? untilNs : noBurstsUntilNs;
     }
 
     private boolean isSilent(long nowNs) {
@@ -106,12 +123,50 @@ final class Destinations {
     return isSent;
   }
 
+  /** Returns whether any destination would get a burst in one call. */
+  boolean takeBursts(long nowNs) {
+    for (int i = 0; i < destinations.size(); i++) {
+      if (destinations.get(i).takesBursts(nowNs)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Like {@link #send(ByteBuffer, long)}, for all datagrams of a burst. */
+  boolean send(Segments burst, long nowNs) {
+    boolean isSent = false;
+    for (int i = 0; i < destinations.size(); i++) {
+      for (Destination to = destinations.get(i); to != null; to = to.former) {
+        isSent |= sendTo(to, burst, nowNs);
+      }
+    }
+    return isSent;
+  }
+
+  private boolean sendTo(Destination to, Segments burst, long nowNs) {
+    if (burst.count() > 1 && to.takesBursts(nowNs)) {
+      try {
+        return write(to, burst.padded(), burst.segmentLength(), nowNs) > 0;
+      } catch (PortUnreachableException e) {
+        return false;
+      } catch (IOException e) {
+        to.suspendBursts(nowNs + REFUSAL_NS); // single sends report any other cause
+      }
+    }
+    boolean isSent = false;
+    for (int i = 0; i < burst.count(); i++) {
+      isSent |= sendTo(to, burst.datagram(i), nowNs);
+    }
+    return isSent;
+  }
+
   private boolean sendTo(Destination to, ByteBuffer datagram, long nowNs) {
     if (to.address.isUnresolved() || (to.isFailing && nowNs - to.retryNs < 0)) {
       return true;
     }
     try {
-      int bytes = write(to, datagram, nowNs);
+      int bytes = write(to, datagram, 0, nowNs);
       to.isFailing = false;
       return bytes > 0;
     } catch (PortUnreachableException e) {
@@ -129,24 +184,30 @@ final class Destinations {
    * Datagrams that wait for a throttled or dead host can fill the shared socket's buffer. Only data
    * may avoid that socket, because a receiver replies to the source of the setup frame.
    */
-  private int write(Destination to, ByteBuffer datagram, long nowNs) throws IOException {
+  private int write(Destination to, ByteBuffer datagram, int segmentLength, long nowNs)
+      throws IOException {
     if ((destinations.size() == 1 && destinations.get(0).former == null)
         || !DatagramKind.isData(DatagramKind.at(datagram, datagram.position()))) {
-      return sockets.sendShared(datagram, to.address);
+      return sockets.sendShared(datagram, segmentLength, to.address);
     }
-    int bytes = nowNs - to.slowUntilNs < 0 ? 0 : sockets.sendShared(datagram, to.address);
+    int bytes =
+        nowNs - to.slowUntilNs < 0 ? 0 : sockets.sendShared(datagram, segmentLength, to.address);
     if (bytes == 0) {
-      bytes = sockets.sendSeparately(destinations.indexOf(to), datagram, to.address);
+      bytes = sockets.sendSeparately(destinations.indexOf(to), datagram, segmentLength, to.address);
       to.slowUntilNs = bytes == 0 ? nowNs + SLOW_NS : to.slowUntilNs;
     }
     return bytes;
   }
 
-  void onStatusMessage(InetSocketAddress source, long nowNs) {
+  /** A multicast group gets bursts only while all of its receivers accept padding. */
+  void onStatusMessage(InetSocketAddress source, boolean isPaddingAccepted, long nowNs) {
     for (int i = 0; i < destinations.size(); i++) {
       for (Destination to = destinations.get(i); to != null; to = to.former) {
-        if (to.address.equals(source)) {
+        if (to.address.equals(source) || to.isGroup) {
           to.heardNs = nowNs;
+          if (!isPaddingAccepted) {
+            to.suspendBursts(nowNs + IdleSignals.TIMEOUT_NS);
+          }
         }
       }
     }
@@ -181,6 +242,7 @@ final class Destinations {
     Destination replying = known.isSilent(nowNs) ? known.former : known;
     if (known.former != null && known.former.address.equals(moved.address)) {
       moved.heardNs = known.former.heardNs;
+      moved.noBurstsUntilNs = known.former.noBurstsUntilNs;
     }
     known.former = null;
     moved.former = replying == null || replying.address.equals(moved.address) ? null : replying;

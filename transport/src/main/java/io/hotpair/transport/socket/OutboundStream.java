@@ -19,10 +19,15 @@ final class OutboundStream {
 
   private static final int SETUP_ACTIVE_TERM_ID_OFFSET = 24;
 
+  final Burst burst;
   private boolean hasSent;
   private long sentPosition;
   private long setupPosition;
   private long setupNs;
+
+  OutboundStream(Burst burst) {
+    this.burst = burst;
+  }
 
   static int termId(long position) {
     return (int) (position >> Integer.SIZE);

@@ -91,6 +91,9 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
    */
   private boolean isReadingBatch;
 
+  /** Null without receive offload. */
+  private CoalescingReader reader;
+
   public ReceiveEndpoint(
       UdpChannel channel,
       DataPacketDispatcher dispatcher,
@@ -114,6 +117,7 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
   @Override
   public void openDatagramChannel(AtomicCounter status) {
     super.openDatagramChannel(status);
+    reader = CoalescingReader.open(receiveDatagramChannel());
     socket.onOpen(receiveDatagramChannel());
   }
 
@@ -131,24 +135,43 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
 
   @Override
   public InetSocketAddress receive(ByteBuffer buffer) {
-    return socket.isReady() ? socket.onRead(receiveForDriver(buffer)) : null;
+    if (!isReadingBatch && reader != null) {
+      reader.dropRest(); // only an exception or a simulated partition leaves one
+    }
+    return socket.isReady() || hasRest() ? socket.onRead(receiveForDriver(buffer)) : null;
+  }
+
+  /** Returns whether the driver's buffer holds further datagrams. No limit applies to those. */
+  private boolean hasRest() {
+    return reader != null && reader.hasRest();
+  }
+
+  private InetSocketAddress read(ByteBuffer buffer) {
+    InetSocketAddress source = reader == null ? super.receive(buffer) : reader.read(buffer);
+    Segments.removePadding(buffer);
+    return source;
   }
 
   private InetSocketAddress receiveForDriver(ByteBuffer buffer) {
     datagram = buffer;
-    InetSocketAddress source = super.receive(buffer);
+    int maxReads = hasRest() ? 0 : isReadingBatch ? MAX_BATCH : maxBatch();
+    InetSocketAddress source = read(buffer);
     for (int i = 1; source != null && !senders.isForDriver(buffer, source); i++) {
-      if (i >= (isReadingBatch ? MAX_BATCH : maxBatch())) {
+      if (i >= maxReads && !hasRest()) {
         buffer.position(0); // the driver drops an empty datagram
         return source;
       }
-      source = super.receive(buffer);
+      source = read(buffer);
     }
     return source;
   }
 
   @Override
   public int sendTo(ByteBuffer frame, InetSocketAddress sender) {
+    if (DatagramKind.at(frame, 0) == HeaderFlyweight.HDR_TYPE_SM) {
+      int flags = HeaderFlyweight.FLAGS_FIELD_OFFSET;
+      frame.put(flags, (byte) (frame.get(flags) | Segments.ACCEPTED_FLAG));
+    }
     if (signals.isSuppressed(frame)) {
       return frame.remaining();
     }
@@ -196,10 +219,8 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
 
   private int readBatch(UnsafeBuffer buffer, int transportIndex) {
     int bytes = 0;
-    for (int i = 1; i < maxBatch() && datagram != null; i++) {
-      isReadingBatch = true;
-      InetSocketAddress next = receive(datagram);
-      isReadingBatch = false;
+    for (int i = 1; (i < maxBatch() || hasRest()) && datagram != null; i++) {
+      InetSocketAddress next = receiveInBatch();
       if (next == null) {
         break;
       }
@@ -209,6 +230,15 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
       }
     }
     return bytes;
+  }
+
+  private InetSocketAddress receiveInBatch() {
+    isReadingBatch = true;
+    try {
+      return receive(datagram);
+    } finally {
+      isReadingBatch = false;
+    }
   }
 
   private int onData(

@@ -8,12 +8,14 @@ import io.aeron.driver.NetworkPublication;
 import io.aeron.driver.media.NetworkUtil;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.NakFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
 import io.hotpair.transport.frame.FrameRejections.Reason;
+import io.hotpair.transport.keys.DatagramSeal;
 import io.hotpair.transport.keys.KnownClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -41,7 +43,12 @@ public final class SendEndpoint extends SendChannelEndpoint {
    */
   private static final int REPORTS_OF_STREAM = 2;
 
+  /** Half of the smallest MTU. No burst begins with a shorter datagram. */
+  private static final int MIN_BURST_DATAGRAM = 256;
+
   private final Gate gate;
+  private final Bursts bursts;
+  private final AtomicCounter bytesSent;
   private final ReadySocket socket;
 
   /** The client that this socket sends to, if that client has its own key. Otherwise null. */
@@ -52,7 +59,7 @@ public final class SendEndpoint extends SendChannelEndpoint {
   private final LifeFrame answer = new LifeFrame();
   private final IdleSignals signals;
   private final Destinations destinations;
-  private final Int2ObjectHashMap<DatagramChannel> separateSockets = new Int2ObjectHashMap<>();
+  private final Int2ObjectHashMap<SendingSocket> separateSockets = new Int2ObjectHashMap<>();
   private final PathWarnings warnings;
   private final StatusMessageFlyweight nextReport = new StatusMessageFlyweight();
   private final NakFlyweight nextNak = new NakFlyweight();
@@ -72,15 +79,26 @@ public final class SendEndpoint extends SendChannelEndpoint {
    */
   private boolean isReadingBatch;
 
+  private SendingSocket sharedSocket;
+
+  /** The number of this socket's streams that have a burst. */
+  private int begunBursts;
+
+  /** Retransmissions leave one at a time, because a burst may have caused the loss. */
+  private boolean isRetransmitting;
+
   public SendEndpoint(
       UdpChannel channel,
       AtomicCounter status,
       MediaDriver.Context context,
       Gate gate,
       ReadySockets sockets,
+      Bursts bursts,
       PathWarnings warnings) {
     super(channel, status, context);
     this.gate = gate;
+    this.bursts = bursts;
+    bytesSent = context.systemCounters().get(SystemCounterDescriptor.BYTES_SENT);
     // Status messages are never urgent, because a sender may run a whole window ahead of them.
     socket = new ReadySocket(sockets, true);
     clock = context.senderCachedNanoClock();
@@ -100,6 +118,7 @@ public final class SendEndpoint extends SendChannelEndpoint {
   public void openDatagramChannel(AtomicCounter status) {
     super.openDatagramChannel(status);
     socket.onOpen(receiveDatagramChannel());
+    sharedSocket = new SendingSocket(sendDatagramChannel);
   }
 
   @Override
@@ -122,44 +141,88 @@ public final class SendEndpoint extends SendChannelEndpoint {
   @Override
   public void registerForSend(NetworkPublication publication) {
     super.registerForSend(publication);
+    Burst burst =
+        new Burst(new BurstingStream(publication), Bursts.mtuOf(publication), clock.nanoTime());
     streams.put(
-        Hashing.compoundKey(publication.sessionId(), publication.streamId()), new OutboundStream());
+        Hashing.compoundKey(publication.sessionId(), publication.streamId()),
+        new OutboundStream(burst));
   }
 
   @Override
   public void unregisterForSend(NetworkPublication publication) {
     super.unregisterForSend(publication);
-    streams.remove(Hashing.compoundKey(publication.sessionId(), publication.streamId()));
+    OutboundStream stream =
+        streams.remove(Hashing.compoundKey(publication.sessionId(), publication.streamId()));
+    if (stream != null && stream.burst.count() > 0) {
+      bursts.onClosed(stream.burst);
+      begunBursts--;
+    }
   }
 
   @Override
   public int send(ByteBuffer frame) {
-    KnownClient client = clientName == null ? null : gate.client(clientName);
-    boolean isForNobody = clientName != null && client == null; // its key was revoked
-    if (isForNobody || signals.isSuppressed(frame)) {
+    KnownClient client = client();
+    if (isForNobody(client) || signals.isSuppressed(frame)) {
       return frame.remaining();
     }
-    if (!sendDatagramChannel.isOpen()
-        || !destinations.send(gate.seal(frame, client), clock.nanoTime())) {
+    Burst burst = burstFor(frame);
+    boolean isTaken =
+        burst != null
+            ? burst.add(frame, clock.nanoTime())
+            : sendDatagramChannel.isOpen()
+                && destinations.send(gate.seal(frame, client), clock.nanoTime());
+    if (!isTaken) {
       return 0;
     }
-    if (gate.hasKeys()) {
-      onSent(frame);
+    OutboundStream stream = gate.hasKeys() ? streamOf(frame) : null;
+    if (stream != null) {
+      stream.onSent(frame, clock.nanoTime());
     }
     return frame.remaining();
   }
 
-  private void onSent(ByteBuffer frame) {
+  private KnownClient client() {
+    return clientName == null ? null : gate.client(clientName);
+  }
+
+  /** Returns whether the key of this socket's client was revoked. */
+  private boolean isForNobody(KnownClient client) {
+    return clientName != null && client == null;
+  }
+
+  /** Returns the burst that a frame begins or continues, or null if the frame leaves by itself. */
+  private Burst burstFor(ByteBuffer frame) {
+    if ((begunBursts == 0 && frame.remaining() <= MIN_BURST_DATAGRAM)
+        || isRetransmitting
+        || !DatagramKind.isData(DatagramKind.at(frame, frame.position()))
+        || LifeFrame.intAt(frame, frame.position()) == 0) { // a heartbeat
+      return null;
+    }
+    OutboundStream stream = streamOf(frame);
+    if (stream == null || stream.burst.count() > 0) {
+      return stream == null ? null : stream.burst;
+    }
+    long nowNs = clock.nanoTime();
+    if (!stream.burst.mayGoOnAfter(frame, nowNs)
+        || !destinations.takeBursts(nowNs)
+        || !UdpCalls.areAvailable()) {
+      return null;
+    }
+    bursts.onBegun(stream.burst);
+    begunBursts++;
+    return stream.burst;
+  }
+
+  /** Returns the stream of a data or setup frame, or else null. */
+  private OutboundStream streamOf(ByteBuffer frame) {
     int index = frame.position();
     int type = DatagramKind.at(frame, index);
-    if (DatagramKind.isData(type) || type == HeaderFlyweight.HDR_TYPE_SETUP) {
-      int sessionId = LifeFrame.intAt(frame, index + DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET);
-      int streamId = LifeFrame.intAt(frame, index + DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET);
-      OutboundStream stream = streams.get(Hashing.compoundKey(sessionId, streamId));
-      if (stream != null) {
-        stream.onSent(frame, clock.nanoTime());
-      }
+    if (!DatagramKind.isData(type) && type != HeaderFlyweight.HDR_TYPE_SETUP) {
+      return null;
     }
+    int sessionId = LifeFrame.intAt(frame, index + DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET);
+    int streamId = LifeFrame.intAt(frame, index + DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET);
+    return streams.get(Hashing.compoundKey(sessionId, streamId));
   }
 
   @Override
@@ -225,9 +288,23 @@ public final class SendEndpoint extends SendChannelEndpoint {
   @Override
   public void onNakMessage(
       NakFlyweight message, UnsafeBuffer buffer, int length, InetSocketAddress source) {
-    super.onNakMessage(message, buffer, length, source);
+    retransmit(message, buffer, length, source);
     if (conductor != null) {
       readBatch(buffer);
+    }
+  }
+
+  private void retransmit(
+      NakFlyweight nak, UnsafeBuffer buffer, int length, InetSocketAddress source) {
+    OutboundStream stream = streams.get(Hashing.compoundKey(nak.sessionId(), nak.streamId()));
+    if (stream != null) {
+      stream.burst.onLoss(clock.nanoTime());
+    }
+    isRetransmitting = true;
+    try {
+      super.onNakMessage(nak, buffer, length, source); // the driver has no retransmit delay
+    } finally {
+      isRetransmitting = false;
     }
   }
 
@@ -247,7 +324,7 @@ public final class SendEndpoint extends SendChannelEndpoint {
           onReport(nextReport, buffer, length, next);
         } else if (type == HeaderFlyweight.HDR_TYPE_NAK) {
           nextNak.wrap(buffer);
-          super.onNakMessage(nextNak, buffer, length, next);
+          retransmit(nextNak, buffer, length, next);
         }
       }
     }
@@ -262,7 +339,8 @@ public final class SendEndpoint extends SendChannelEndpoint {
     if (streams.containsKey(Hashing.compoundKey(message.sessionId(), message.streamId()))) {
       signals.onHeard(message.sessionId(), message.streamId(), message.flags());
     }
-    destinations.onStatusMessage(source, clock.nanoTime());
+    destinations.onStatusMessage(
+        source, (message.flags() & Segments.ACCEPTED_FLAG) != 0, clock.nanoTime());
     super.onStatusMessage(message, buffer, length, source, conductor);
   }
 
@@ -296,24 +374,54 @@ public final class SendEndpoint extends SendChannelEndpoint {
     return signer == null || signer.isNamed(clientName);
   }
 
-  private final class Sockets implements Destinations.Sockets {
-    @Override
-    public int sendShared(ByteBuffer datagram, InetSocketAddress to) throws IOException {
-      return connectAddress == null
-          ? sendDatagramChannel.send(datagram, to)
-          : sendDatagramChannel.write(datagram);
+  private final class BurstingStream implements Burst.Stream {
+    private final NetworkPublication publication;
+
+    BurstingStream(NetworkPublication publication) {
+      this.publication = publication;
     }
 
     @Override
-    public int sendSeparately(int index, ByteBuffer datagram, InetSocketAddress to)
-        throws IOException {
-      DatagramChannel separate = separateSockets.get(index);
-      if (separate == null) {
-        separate = DatagramChannel.open(udpChannel.protocolFamily());
-        separateSockets.put(index, separate);
-        separate.configureBlocking(false);
+    public void offerNext() {
+      bytesSent.getAndAddRelease(Bursts.serve(publication, clock.nanoTime()));
+    }
+
+    @Override
+    public boolean send(Burst burst) {
+      KnownClient client = client();
+      if (!isForNobody(client)) {
+        bursts.segments.begin(burst.longest() + (gate.hasKeys() ? DatagramSeal.LENGTH : 0));
+        for (int i = 0; i < burst.count(); i++) {
+          bursts.segments.add(gate.seal(burst.datagram(i), client));
+        }
+        if (!destinations.send(bursts.segments, clock.nanoTime())) {
+          burst.onFullSocket(clock.nanoTime());
+          return false;
+        }
       }
-      return separate.send(datagram, to);
+      begunBursts--;
+      return true;
+    }
+  }
+
+  private final class Sockets implements Destinations.Sockets {
+    @Override
+    public int sendShared(ByteBuffer bytes, int segmentLength, InetSocketAddress to)
+        throws IOException {
+      return sharedSocket.send(bytes, segmentLength, connectAddress == null ? to : null);
+    }
+
+    @Override
+    public int sendSeparately(int index, ByteBuffer bytes, int segmentLength, InetSocketAddress to)
+        throws IOException {
+      SendingSocket separate = separateSockets.get(index);
+      if (separate == null) {
+        DatagramChannel channel = DatagramChannel.open(udpChannel.protocolFamily());
+        separate = new SendingSocket(channel);
+        separateSockets.put(index, separate);
+        channel.configureBlocking(false);
+      }
+      return separate.send(bytes, segmentLength, to);
     }
   }
 }

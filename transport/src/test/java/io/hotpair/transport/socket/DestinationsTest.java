@@ -23,6 +23,8 @@ class DestinationsTest implements Destinations.Sockets {
   private final List<Throwable> warnings = new ArrayList<>();
   private final Set<Integer> unroutablePorts = new HashSet<>();
   private InetAddress resolved;
+  private final List<String> calls = new ArrayList<>();
+  private boolean areBurstsRefused;
   private boolean isFull;
   private int failures;
   private long nowNs;
@@ -116,6 +118,62 @@ class DestinationsTest implements Destinations.Sockets {
     assertEquals(List.of("127.0.0.1"), sendAfter(MS, 1));
   }
 
+  @Test
+  void shouldPadABurstOnlyForTheHostsThatAcceptIt() throws UnknownHostException {
+    for (int host = 1; host <= 3; host++) {
+      add(host);
+    }
+    assertFalse(destinations.takeBursts(nowNs), "no receiver has reported");
+    report(1, true);
+    report(2, false);
+
+    assertTrue(destinations.takeBursts(nowNs));
+    assertEquals(List.of("1: 192 padded", "2: 64", "2: 96", "3: 64", "3: 96"), sendBurst());
+  }
+
+  @Test
+  void shouldSendAGroupNoBurstsWhileAnOlderReceiverReports() throws UnknownHostException {
+    destinations.add("239.1.1.1:9", new InetSocketAddress("239.1.1.1", 9), 0);
+    report(2, false);
+    nowNs += IdleSignals.TIMEOUT_NS - 1;
+    report(1, true);
+    assertFalse(destinations.takeBursts(nowNs));
+
+    nowNs++;
+    assertEquals(List.of("9: 192 padded"), sendBurst());
+  }
+
+  @Test
+  void shouldLoseNothingIfTheKernelRefusesABurst() throws UnknownHostException {
+    add(1);
+    report(1, true);
+    areBurstsRefused = true;
+
+    assertEquals(List.of("1: 64", "1: 96"), sendBurst());
+    assertFalse(destinations.takeBursts(nowNs));
+    assertEquals(List.of(), warnings);
+
+    areBurstsRefused = false;
+    nowNs += Destinations.REFUSAL_NS;
+    report(1, true);
+    assertEquals(List.of("1: 192 padded"), sendBurst());
+  }
+
+  private void report(int host, boolean acceptsPadding) throws UnknownHostException {
+    destinations.onStatusMessage(
+        new InetSocketAddress(loopback(host), host), acceptsPadding, nowNs);
+  }
+
+  private List<String> sendBurst() {
+    Segments burst = new Segments();
+    burst.begin(96);
+    burst.add(ByteBuffer.allocate(64));
+    burst.add(ByteBuffer.allocate(96));
+    calls.clear();
+    assertTrue(destinations.send(burst, nowNs));
+    return calls;
+  }
+
   private void addNamed() throws UnknownHostException {
     destinations.add("node-b.test:4000", new InetSocketAddress(loopback(1), 4000), nowNs);
   }
@@ -123,7 +181,7 @@ class DestinationsTest implements Destinations.Sockets {
   private List<String> sendAfter(long ns, int... replyingHosts) throws UnknownHostException {
     nowNs += ns;
     for (int host : replyingHosts) {
-      destinations.onStatusMessage(new InetSocketAddress(loopback(host), 4000), nowNs);
+      destinations.onStatusMessage(new InetSocketAddress(loopback(host), 4000), true, nowNs);
     }
     destinations.followNames(nowNs);
     return send();
@@ -141,13 +199,24 @@ class DestinationsTest implements Destinations.Sockets {
   }
 
   @Override
-  public int sendSeparately(int index, ByteBuffer datagram, InetSocketAddress to) {
+  public int sendSeparately(
+      int index, ByteBuffer datagram, int segmentLength, InetSocketAddress to) {
     sent.add("separately " + index);
     return index == 0 ? 0 : datagram.remaining();
   }
 
   @Override
-  public int sendShared(ByteBuffer datagram, InetSocketAddress to) throws IOException {
+  public int sendShared(ByteBuffer datagram, int segmentLength, InetSocketAddress to)
+      throws IOException {
+    if (segmentLength > 0 && areBurstsRefused) {
+      failures++;
+      throw new IOException("Input/output error");
+    }
+    calls.add(
+        to.getPort()
+            + ": "
+            + datagram.remaining()
+            + (datagram.get(datagram.position() + 4) < 0 ? " padded" : ""));
     if (unroutablePorts.contains(to.getPort())) {
       failures++;
       throw new IOException("No route to host");

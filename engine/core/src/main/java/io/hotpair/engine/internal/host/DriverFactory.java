@@ -4,10 +4,12 @@ import io.aeron.driver.ThreadingMode;
 import io.hotpair.engine.config.DriverMode;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.journal.disk.JnaThread;
 import io.hotpair.transport.channel.Topology;
 import io.hotpair.transport.driver.MediaDriverContext;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import io.hotpair.transport.memory.BufferNeed;
+import io.hotpair.transport.socket.Offloads;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
@@ -168,7 +170,11 @@ public record DriverFactory(Settings settings, ThreadSettings threads, Topology 
   }
 
   private MediaDriverLauncher launch(MediaDriverContext context) {
-    return MediaDriverLauncher.launch(located(context));
+    MediaDriverLauncher driver = MediaDriverLauncher.launch(located(context));
+    if (Offloads.areLinked()) {
+      JnaThread.release();
+    }
+    return driver;
   }
 
   private MediaDriverContext located(MediaDriverContext context) {

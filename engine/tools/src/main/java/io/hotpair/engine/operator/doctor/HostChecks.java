@@ -13,6 +13,7 @@ import io.hotpair.transport.channel.SocketLimits;
 import io.hotpair.transport.channel.Topology;
 import io.hotpair.transport.driver.MediaDriverContext;
 import io.hotpair.transport.memory.BufferNeed;
+import io.hotpair.transport.socket.Offloads;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.NetworkInterface;
@@ -38,19 +39,21 @@ record HostChecks(Setup setup, Kernel kernel) {
   private static final long SLOW_FSYNC_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
   List<Finding> run() throws IOException {
+    Finding nativeAccess = nativeAccess(); // only the first attempt to load JNA gives the cause
     List<Finding> findings = new ArrayList<>();
     if (setup.topology().mode() != Topology.Mode.IPC) {
       findings.add(networkInterface());
       findings.add(
           socketBuffers(SocketLimits.maxReceiveBufferLength(), SocketLimits.maxSendBufferLength()));
       findings.add(portRange());
+      findings.add(offloads(Offloads.test(setup.mtu())));
     }
     findings.add(sharedMemory());
     if (setup.role() != Setup.Role.CLIENT) {
       Path disk = existing(setup.directory());
       findings.addAll(
           List.of(
-              nativeAccess(),
+              nativeAccess,
               fileSystem("file system", disk, setup.role() == Setup.Role.REPLICA),
               fsync(disk),
               cpuQuota()));
@@ -90,6 +93,24 @@ record HostChecks(Setup setup, Kernel kernel) {
     text += " Run: sysctl -w" + (receive < wanted ? " net.core.rmem_max=" + wanted : "");
     return Finding.warn(
         "socket buffers", text + (send < wanted ? " net.core.wmem_max=" + wanted : ""));
+  }
+
+  static Finding offloads(Offloads.Result result) {
+    String check = "UDP offloads";
+    String impact = " A busy cluster needs more CPU time.";
+    return switch (result) {
+      case WORKING -> Finding.ok(check, "The kernel sends and receives bursts in one call.");
+      case NO_SYSTEM_CALLS ->
+          Finding.warn(
+              check,
+              "They are off." + impact + " They need 64-bit Linux, and JNA's native library.");
+      case NO_SEGMENTATION ->
+          Finding.warn(check, "The kernel refuses bursts." + impact + " Use Linux 5.0 or later.");
+      case NO_COALESCING ->
+          Finding.warn(
+              check,
+              "The kernel delivers one datagram per call." + impact + " Use Linux 5.0 or later.");
+    };
   }
 
   private Finding portRange() {

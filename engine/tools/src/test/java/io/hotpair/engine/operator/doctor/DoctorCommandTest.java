@@ -12,6 +12,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.text.JsonReader;
 import io.hotpair.engine.process.FreePorts;
+import io.hotpair.transport.socket.Offloads;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -44,6 +45,14 @@ class DoctorCommandTest {
     assertEquals(true, JsonReader.object(run.out()).get("passed"));
     assertContains(run.out(), "node 0, node 1, watchdog", "datagrams of 32768 bytes", "fsync");
     assertEquals(0, directory.toFile().list().length);
+  }
+
+  @Test
+  void shouldTestTheOffloads() {
+    assertContains(
+        doctor("--local").out(), "UDP offloads", "sends and receives bursts in one call");
+    assertContains(
+        HostChecks.offloads(Offloads.Result.NO_SEGMENTATION).toString(), "WARN", "Linux 5.0");
   }
 
   @Test
