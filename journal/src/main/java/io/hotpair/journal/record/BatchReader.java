@@ -19,6 +19,7 @@ public final class BatchReader extends PackReader implements RecordFields {
   private long timestampNs;
   private long sessionId;
   private long clientSequence;
+  private int count;
 
   public BatchReader() {
     super(PackLayout.OPERATIONS);
@@ -31,19 +32,41 @@ public final class BatchReader extends PackReader implements RecordFields {
     timestampNs = 0;
     sessionId = 0;
     clientSequence = 0;
+    count = 1;
   }
 
   @Override
   void readFields() {
     long lengthAndFlag = varint();
-    sequence++;
-    clientSequence++;
+    sequence += count;
+    clientSequence += count;
+    count = 1;
     if ((lengthAndFlag & 1) != 0) {
       sessionId = PackLayout.unzigzag(varint());
       clientSequence = varint();
     }
     timestampNs += varint();
     readPayload(lengthAndFlag >>> 1);
+  }
+
+  /**
+   * Makes the current operation the start of a {@linkplain RunLayout run}, with as many of the next
+   * operations as belong to it. {@link #next} continues after the run.
+   */
+  public void extendToRun(int maxCount, int maxPayloadLength) {
+    if (payloadLength <= maxPayloadLength) {
+      count += passRun(maxCount - count, maxPayloadLength);
+    }
+  }
+
+  @Override
+  public int count() {
+    return count;
+  }
+
+  @Override
+  public int runLength() {
+    return index() - payloadOffset;
   }
 
   @Override

@@ -64,4 +64,27 @@ public final class BatchWriter extends PackWriter {
     clientSequence = number;
     return true;
   }
+
+  /**
+   * Adds the rest of a run, as far as it fits and continues the batch. The cursor is then at the
+   * first operation that was left out, or at its end.
+   */
+  public void addAll(RunCursor run) {
+    if (!add(run)) {
+      return;
+    }
+    int start = run.payloadEnd();
+    int limit = start + room();
+    int end = start;
+    int count = 0;
+    while (run.next() && run.payloadEnd() <= limit) {
+      end = run.payloadEnd();
+      count++;
+    }
+    if (count > 0) {
+      run.buffer().getBytes(start, bytes, index, end - start);
+      extend(count, end - start);
+      clientSequence += count;
+    }
+  }
 }

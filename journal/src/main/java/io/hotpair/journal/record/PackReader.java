@@ -125,6 +125,25 @@ public abstract sealed class PackReader permits BatchReader, OutputPackReader {
     remaining = 0;
   }
 
+  /** Passes the operations that continue the current one's run, and returns their number. */
+  final int passRun(int maxCount, int maxPayloadLength) {
+    int count = 0;
+    for (; count < maxCount && remaining > 0; count++) {
+      int end = RunLayout.endOfEntry(bytes, index, length, maxPayloadLength);
+      if (end < 0 || (remaining == 1 && end != length)) {
+        break; // next() reads the entry, or finds it malformed
+      }
+      index = end;
+      remaining--;
+    }
+    return count;
+  }
+
+  /** Returns the index after the last record that was read or passed. */
+  final int index() {
+    return index;
+  }
+
   final void readPayload(long stated) {
     if (stated < 0 || stated > PackLayout.MAX_PAYLOAD_LENGTH || stated > length - index) {
       isMalformed = true;

@@ -88,7 +88,27 @@ public abstract sealed class PackWriter permits BatchWriter, OutputPackWriter {
     return true;
   }
 
+  /** Returns how many more bytes fit. */
+  final int room() {
+    return maxLength - length;
+  }
+
+  /** Keeps further records that were written directly after the last {@link #end}. */
+  final void extend(int records, int byteCount) {
+    length += byteCount;
+    count += records;
+    lastSequence += records;
+  }
+
   final void putVarint(long value) {
+    if ((value & ~0x7FL) == 0) {
+      bytes[index++] = (byte) value;
+    } else {
+      putLongVarint(value);
+    }
+  }
+
+  private void putLongVarint(long value) {
     int at = index;
     long rest = value;
     while ((rest & ~0x7FL) != 0) {

@@ -23,4 +23,17 @@ public interface RecordFields {
   int payloadOffset();
 
   int payloadLength();
+
+  /**
+   * Returns the number of records in the {@linkplain RunLayout run} that this record begins. The
+   * other fields are those of this record.
+   */
+  default int count() {
+    return 1;
+  }
+
+  /** Returns the number of bytes from {@link #payloadOffset} to the end of the run. */
+  default int runLength() {
+    return payloadLength();
+  }
 }

@@ -100,8 +100,7 @@ public final class AnswerAdapter extends MessageAdapter {
     int at = check.dataOffset(offset);
     int end = at + check.dataLength(buffer, offset);
     if (!check.node(nodeId)
-        || !check.field(
-            BatchFrame.isWellFormed(buffer, at, end, BatchFrame.ANSWER_HEADER_LENGTH))) {
+        || !check.field(BatchFrame.count(buffer, at, end, BatchFrame.ANSWER_HEADER_LENGTH) > 0)) {
       return;
     }
     long sessionId = batch.sessionId();

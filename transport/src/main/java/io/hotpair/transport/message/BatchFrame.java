@@ -44,19 +44,17 @@ final class BatchFrame {
     prefixLength = FrameCheck.HEADER_LENGTH + blockLength + Integer.BYTES;
   }
 
-  /**
-   * Returns whether there are entries, and they fill a field of at most {@link #MAX_LENGTH}
-   * exactly.
-   */
-  static boolean isWellFormed(DirectBuffer frame, int offset, int end, int headerLength) {
+  /** Returns the number of entries, or 0 unless they exactly fill at most {@link #MAX_LENGTH}. */
+  static int count(DirectBuffer frame, int offset, int end, int headerLength) {
     if (end - offset > MAX_LENGTH) {
-      return false;
+      return 0;
     }
     int at = offset;
-    while (at + headerLength <= end) {
+    int count = 0;
+    for (; at + headerLength <= end; count++) {
       at += headerLength + uint16(frame, at);
     }
-    return at == end && end > offset;
+    return at == end ? count : 0;
   }
 
   static int uint16(DirectBuffer frame, int index) {

@@ -70,6 +70,29 @@ public interface IngressHandler {
   boolean onOffer(long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length);
 
   /**
+   * Handles a batch of consecutive operations. The default implementation passes each one to {@link
+   * #onOffer}.
+   *
+   * @param first the client sequence of the first operation, which is positive.
+   * @param buffer the buffer that contains {@code count} operations in {@code length} bytes. Each
+   *     follows its length, a little-endian uint16. It is valid only during the call.
+   * @return the number of operations that were consumed. The others are delivered again.
+   */
+  default int onOffers(
+      long sessionId, long first, int count, DirectBuffer buffer, int offset, int length) {
+    int at = offset;
+    for (int i = 0; i < count; i++) {
+      int operationLength = BatchFrame.uint16(buffer, at);
+      at += BatchFrame.OFFER_HEADER_LENGTH;
+      if (!onOffer(sessionId, first + i, buffer, at, operationLength)) {
+        return i;
+      }
+      at += operationLength;
+    }
+    return count;
+  }
+
+  /**
    * Handles a read-only query. The default implementation ignores the query.
    *
    * @param number the query's number within the session.

@@ -5,7 +5,7 @@ import io.hotpair.transport.sbe.OfferBatchDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 
-/** Passes the operations of an OfferBatch to a handler, one at a time. Not thread-safe. */
+/** Passes the operations of an OfferBatch to a handler. Not thread-safe. */
 final class OfferBatches {
   private static final int MAX_SPLIT = 4096;
   private static final long NONE = 0;
@@ -38,25 +38,23 @@ final class OfferBatches {
     long number = batch.clientSequence();
     int at = check.dataOffset(offset);
     int end = at + check.dataLength(buffer, offset);
-    if (!check.field(
-        number > 0 && BatchFrame.isWellFormed(buffer, at, end, BatchFrame.OFFER_HEADER_LENGTH))) {
+    int count = BatchFrame.count(buffer, at, end, BatchFrame.OFFER_HEADER_LENGTH);
+    if (!check.field(number > 0 && count > 0)) {
       return true;
     }
     boolean isLong = check.version() >= FIRST_VERSION_OF_LONG_BATCHES;
     recipients.onBatch(sessionId, isLong ? Recipients.Batches.LONG : Recipients.Batches.SHORT);
     long first = split.isEmpty() ? NONE : split.remove(sessionId);
-    for (; at < end; number++) {
-      int operationLength = BatchFrame.uint16(buffer, at);
-      at += BatchFrame.OFFER_HEADER_LENGTH;
-      if (number >= first && !handler.onOffer(sessionId, number, buffer, at, operationLength)) {
-        if (split.size() == MAX_SPLIT) {
-          split.clear(); // a stream that ends inside a batch leaves its entry behind
-        }
-        split.put(sessionId, number);
-        return false;
-      }
-      at += operationLength;
+    for (; number < first && count > 0; number++, count--) {
+      at += BatchFrame.OFFER_HEADER_LENGTH + BatchFrame.uint16(buffer, at);
     }
-    return true;
+    int taken = count == 0 ? 0 : handler.onOffers(sessionId, number, count, buffer, at, end - at);
+    if (taken < count) {
+      if (split.size() == MAX_SPLIT) {
+        split.clear(); // a stream that ends inside a batch leaves its entry behind
+      }
+      split.put(sessionId, number + taken);
+    }
+    return taken == count;
   }
 }

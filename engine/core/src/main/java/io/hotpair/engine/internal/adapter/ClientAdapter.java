@@ -78,6 +78,14 @@ final class ClientAdapter implements IngressHandler {
   }
 
   @Override
+  public int onOffers(
+      long sessionId, long first, int count, DirectBuffer buffer, int offset, int length) {
+    return isIgnored(sessionId)
+        ? count
+        : node.ingress().onOffers(sessionId, first, count, buffer, offset, length);
+  }
+
+  @Override
   public boolean onQuery(
       long sessionId,
       long number,

@@ -5,28 +5,33 @@ import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.sbe.RecordKind;
 
 /**
- * Applies journal records to a replicated state, in the same way as a live node's apply stage. It
- * is used for replays, snapshots and reference runs. Not thread-safe.
+ * Applies records to a replicated state: in a live node's apply stage, and for replays, snapshots
+ * and reference runs. Not thread-safe.
  */
 public final class RecordPlayer {
   private RecordFields record;
 
-  /**
-   * The reusable operation that is passed to the service. It is marked as a possible repeat,
-   * because a journaled operation may have been answered before.
-   */
-  private final BytesOperation operation = new BytesOperation(true);
+  /** The reusable operation that is passed to the service. */
+  private final BytesOperation operation;
 
   /**
    * Creates a player. The caller points {@code record} at each record before calling {@link
    * #apply}.
    */
-  public RecordPlayer(RecordFields record) {
+  public RecordPlayer(RecordFields record, boolean isPossibleRepeat) {
     this.record = record;
+    operation = new BytesOperation(isPossibleRepeat);
   }
 
-  /** Creates a player whose caller passes each record to {@link #at}. */
-  public RecordPlayer() {}
+  /** Creates a player for a journal, whose operations may have been answered before. */
+  public RecordPlayer(RecordFields record) {
+    this(record, true);
+  }
+
+  /** Creates a player for a journal, whose caller passes each record to {@link #at}. */
+  public RecordPlayer() {
+    this(null);
+  }
 
   public RecordPlayer at(RecordFields next) {
     record = next;

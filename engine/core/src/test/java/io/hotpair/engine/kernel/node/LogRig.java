@@ -44,7 +44,7 @@ public final class LogRig {
   public void journal(long epoch) {
     long sequence = epochs.lastSequence() + 1;
     epochs.onRecord(epoch, sequence);
-    protocol.onTaken(epoch, sequence);
+    protocol.onTaken(epoch, sequence, 1);
     protocol.onJournaled();
   }
 
@@ -53,7 +53,7 @@ public final class LogRig {
     long sequence = epochs.lastSequence() + 1;
     epochs.onRecord(epoch, sequence);
     protocol.onAdmitJournaled(newcomerId, newcomerIncarnation, version, sequence);
-    protocol.onTaken(epoch, sequence);
+    protocol.onTaken(epoch, sequence, 1);
     protocol.onJournaled();
   }
 

@@ -242,11 +242,11 @@ public final class ReplicaProtocol implements AdoptedView {
     return isCurrent && alignment.onCatchUp(epoch, sequence, previousEpoch);
   }
 
-  /** Notes that a record was published to the ring. The next record must follow it. */
-  public void onTaken(long epoch, long sequence) {
+  /** Notes that consecutive records were published to the ring. The next must follow them. */
+  public void onTaken(long epoch, long sequence, int count) {
     assert sequence == tail.sequence() + 1 : "sequences have no gaps";
     assert epoch <= view.epoch() : "no record is newer than the view";
-    tail.moveTo(epoch, sequence);
+    tail.moveTo(epoch, sequence + count - 1);
   }
 
   /** Updates the commit position after accepted records were appended to the journal. */

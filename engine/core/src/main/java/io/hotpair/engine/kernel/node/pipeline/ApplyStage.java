@@ -15,11 +15,13 @@ import io.hotpair.engine.kernel.node.ring.RingSlot;
 import io.hotpair.engine.kernel.node.sessions.Egress;
 import io.hotpair.engine.kernel.node.sessions.QueryHandler;
 import io.hotpair.engine.kernel.state.Baseline;
+import io.hotpair.engine.kernel.state.RecordPlayer;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.kernel.state.StateSnapshot;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.record.RunCursor;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.sbe.SessionOpenedDecoder;
 
@@ -48,6 +50,12 @@ public final class ApplyStage {
   private final QueryHandler queries;
   private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
   private final Sequence appliedRecord = new Sequence(0);
+
+  /** The record at {@link #position}, if that is inside a run. */
+  private final RunCursor record = new RunCursor();
+
+  private final RecordPlayer original = new RecordPlayer(record, false);
+  private final RecordPlayer repeat = new RecordPlayer(record, true);
 
   /** Separate from {@link #digests}, where they would displace digests that a peer can compare. */
   private final DigestLog requestedDigests = new DigestLog(1);
@@ -190,7 +198,14 @@ public final class ApplyStage {
 
   private void onSlot(RingSlot slot) {
     switch (slot.state()) {
-      case JOURNALED -> apply(slot);
+      case JOURNALED -> {
+        if (slot.firstPosition() == position + 1) {
+          record.wrap(slot, 0);
+          apply(slot);
+        } else if (record.next()) { // a truncation may have discarded the end of a run
+          apply(slot);
+        }
+      }
       case SNAPSHOT -> {
         logOutputs();
         StateSnapshot next = installing;
@@ -263,18 +278,20 @@ public final class ApplyStage {
   }
 
   private void apply(RingSlot slot) {
-    long sequence = slot.sequence();
+    long sequence = record.sequence();
+    RecordPlayer player = slot.possibleRepeat() ? repeat : original;
     Invariants.check(sequence == lastApplied + 1, "records are applied once and in order");
     Baseline expected = baseline;
     if (sequence > expected.sequence()) {
-      state.apply(slot.kind(), slot.epoch(), slot);
+      player.apply(state);
     } else {
-      applyTowards(expected, slot);
+      applyTowards(expected, player);
     }
     if (slot.kind() == RecordKind.OPERATION) {
       waits.onAnswered(slot.timestampNs());
       ring.sampler().onApplied(position + 1);
-      observer.on(StageObserver.Stage.ANSWERED, slot.sessionId(), slot.clientSequence(), sequence);
+      observer.on(
+          StageObserver.Stage.ANSWERED, slot.sessionId(), record.clientSequence(), sequence);
     } else if (slot.kind() == RecordKind.QUERY && !slot.possibleRepeat()) {
       // A replayed query could hang the service at every start. A waiting client asks again.
       queries.onQuery(slot, null, sequence);
@@ -294,15 +311,15 @@ public final class ApplyStage {
   }
 
   /** Applies a record that an earlier release may have skipped without a trace in the journal. */
-  private void applyTowards(Baseline expected, RingSlot slot) {
+  private void applyTowards(Baseline expected, RecordPlayer player) {
     try {
-      state.apply(slot.kind(), slot.epoch(), slot);
+      player.apply(state);
     } catch (RuntimeException e) {
       throw state.failedAt() == 0 || e instanceof JournalException
           ? e
-          : expected.notReached("record " + slot.sequence() + " throws " + e, e);
+          : expected.notReached("record " + record.sequence() + " throws " + e, e);
     }
-    if (slot.sequence() == expected.sequence() && state.digest() != expected.digest()) {
+    if (record.sequence() == expected.sequence() && state.digest() != expected.digest()) {
       throw expected.notReached("the digests differ", null);
     }
   }

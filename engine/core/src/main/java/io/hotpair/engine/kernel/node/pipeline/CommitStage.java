@@ -41,10 +41,11 @@ final class CommitStage {
     long first = position;
     while (position < journaled) {
       RingSlot slot = ring.slot(position + 1);
-      if (slot.state() == SlotState.JOURNALED && slot.sequence() > committed) {
+      if (slot.state() == SlotState.JOURNALED && slot.lastSequence() > committed) {
+        position = Math.max(position, slot.firstPosition() + committed - slot.sequence());
         break;
       }
-      position++;
+      position = slot.lastPosition();
     }
     if (position != first) {
       ring.report(observer, StageObserver.Stage.COMMITTED, first, position);
@@ -97,13 +98,20 @@ final class CommitStage {
    */
   private long discardAfter(long committed, long lastKept) {
     long firstMoved = lastKept + 1;
-    for (long at = ring.journaled().get(); at > position; at--) {
+    for (long at = ring.journaled().get(); at > position; at = ring.slot(at).firstPosition() - 1) {
       RingSlot slot = ring.slot(at);
-      if (slot.state() == SlotState.JOURNALED && slot.sequence() > committed) {
+      if (slot.state() != SlotState.JOURNALED || slot.lastSequence() <= committed) {
+        continue;
+      }
+      long first = Math.max(slot.sequence(), committed + 1);
+      firstMoved = Math.min(firstMoved, first);
+      if (first == slot.sequence()) {
         sequenced.onTruncated(slot);
-        boolean isKept = slot.sequence() <= lastKept;
-        slot.state(isKept ? SlotState.MOVED : SlotState.DROPPED);
-        firstMoved = isKept ? slot.sequence() : firstMoved;
+        slot.state(first <= lastKept ? SlotState.MOVED : SlotState.DROPPED);
+      } else {
+        // Only remote clients have runs, and they need no notice: they send their operations again.
+        slot.keepOnly((int) (first - slot.sequence()));
+        sequenced.sessions().onUndoneFrom(slot.sessionId(), slot.clientSequence() + slot.count());
       }
     }
     return firstMoved;

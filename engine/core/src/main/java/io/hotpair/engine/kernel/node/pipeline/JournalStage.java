@@ -13,6 +13,7 @@ import io.hotpair.engine.kernel.node.ring.SlotState;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.record.BatchWriter;
 import io.hotpair.journal.record.RecordWriter;
+import io.hotpair.journal.record.RunCursor;
 import io.hotpair.journal.sbe.AdmitDecoder;
 import io.hotpair.journal.sbe.EpochStartDecoder;
 import io.hotpair.journal.sbe.RecordKind;
@@ -24,7 +25,9 @@ import io.hotpair.journal.sbe.RecordKind;
  * Unsequenced slots that this node may not sequence are dropped. Runs on the sequencing thread.
  */
 final class JournalStage {
-  /** This many waiting operations share a timestamp. They take about a microsecond to journal. */
+  /**
+   * Waiting slots share a timestamp until they have this many records, about a microsecond of work.
+   */
   private static final int PER_CLOCK_READ = 16;
 
   private final SequencedState sequenced;
@@ -37,10 +40,12 @@ final class JournalStage {
   private final RecordWriter writer = new RecordWriter();
   private final AdmitDecoder admit = new AdmitDecoder();
   private final EpochStartDecoder epochStart = new EpochStartDecoder();
+  private final RunCursor run = new RunCursor();
   private BatchWriter batch = new BatchWriter();
   private BatchWriter appended = new BatchWriter();
   private long position;
   private long timestampNs;
+  private int timedRecords;
   private boolean isBehind;
   private boolean areAllRepeats;
 
@@ -85,8 +90,9 @@ final class JournalStage {
     isBehind = false;
     while (!isBehind && position < end) {
       if (isUnlimited || position == first || !turn.isOver()) {
-        onSlot(ring.slot(position + 1));
-        position++;
+        RingSlot slot = ring.slot(position + 1);
+        onSlot(slot);
+        position = slot.lastPosition();
       } else {
         isBehind = true;
       }
@@ -151,12 +157,20 @@ final class JournalStage {
             || previousEpoch(slot) == journal.epochs().lastEpoch(),
         "an EpochStart record names the epoch before it");
     long sequence = journal.lastSequence() + batch.count() + 1;
-    long timeNs = batch.count() % PER_CLOCK_READ == 0 ? sequenced.clock().time() : timestampNs;
+    boolean isClockDue = batch.isEmpty() || timedRecords >= PER_CLOCK_READ;
+    long timeNs = isClockDue ? sequenced.clock().time() : timestampNs;
+    timedRecords = (isClockDue ? 0 : timedRecords) + slot.count();
     timestampNs = Math.max(timeNs, slot.timestampNs());
     slot.sequenced(protocol.view().epoch(), sequence, timestampNs);
-    observer.on(StageObserver.Stage.SEQUENCED, slot.sessionId(), slot.clientSequence(), sequence);
+    StageObserver.onEach(
+        observer,
+        StageObserver.Stage.SEQUENCED,
+        slot.sessionId(),
+        slot.clientSequence(),
+        sequence,
+        slot.count());
     append(slot);
-    protocol.onTaken(slot.epoch(), sequence);
+    protocol.onTaken(slot.epoch(), sequence, slot.count());
   }
 
   private long previousEpoch(RingSlot slot) {
@@ -171,14 +185,16 @@ final class JournalStage {
 
   private void append(RingSlot slot) {
     assert slot.sequence() > protocol.committed() : "a committed record is never written again";
-    ring.sampler().onAppending(position + 1);
-    if (!sequenced.rules().isBatched(slot)) {
+    ring.sampler().onAppending(position, slot.lastPosition());
+    // A catch-up can bring runs of older rules. The journal then stores their records one by one.
+    if (slot.count() == 1 && !sequenced.rules().isBatched(slot)) {
       appendBatch();
       writer.complete(slot.buffer(), slot);
       journal.append(slot.buffer(), 0, slot.recordLength());
-    } else if (!batch.add(slot)) {
-      appendBatch();
-      batch.add(slot);
+    } else {
+      for (batch.addAll(run.wrap(slot, 0)); !run.isAtEnd(); batch.addAll(run)) {
+        appendBatch();
+      }
     }
     slot.state(SlotState.JOURNALED);
     slot.possibleRepeat(areAllRepeats || slot.epoch() != protocol.view().epoch());

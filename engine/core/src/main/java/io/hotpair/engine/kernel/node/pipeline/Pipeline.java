@@ -272,7 +272,7 @@ public final class Pipeline {
     replay.close();
   }
 
-  /** Returns the total payload of the records that this process has accepted from primaries. */
+  /** Returns the size of the records and runs that this process has accepted from primaries. */
   public long receivedBytes() {
     return records.receivedBytes();
   }

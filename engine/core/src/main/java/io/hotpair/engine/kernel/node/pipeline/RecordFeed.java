@@ -72,7 +72,13 @@ final class RecordFeed {
   private boolean onBatch(long viewEpoch, DirectBuffer buffer, int offset, int length) {
     batch.load(buffer, offset, length);
     while (batch.next() && batch.payloadLength() <= ring.maxPayloadLength()) {
-      if (isNext(viewEpoch, batch, NOT_AN_EPOCH_START) && !take(batch)) {
+      if (!isNext(viewEpoch, batch, NOT_AN_EPOCH_START)) {
+        continue;
+      }
+      if (batch.sessionId() > 0) { // links and in-process clients are told of each record
+        batch.extendToRun((int) ring.freeForRecords(), ring.maxLengthInRun());
+      }
+      if (!take(batch)) {
         return false;
       }
     }
@@ -114,11 +120,16 @@ final class RecordFeed {
     if (!publisher.record(next, false)) {
       return false;
     }
-    observer.on(
-        StageObserver.Stage.RECEIVED, next.sessionId(), next.clientSequence(), next.sequence());
-    protocol.onTaken(next.epoch(), next.sequence());
-    receivedBytes += next.payloadLength();
-    receivedRecords++;
+    StageObserver.onEach(
+        observer,
+        StageObserver.Stage.RECEIVED,
+        next.sessionId(),
+        next.clientSequence(),
+        next.sequence(),
+        next.count());
+    protocol.onTaken(next.epoch(), next.sequence(), next.count());
+    receivedBytes += next.runLength();
+    receivedRecords += next.count();
     if (next.sessionId() < 0) {
       inProcessSequence = next.sequence();
     }

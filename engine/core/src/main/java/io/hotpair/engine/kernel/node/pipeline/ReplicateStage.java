@@ -9,6 +9,7 @@ import io.hotpair.engine.kernel.node.ring.RingSlot;
 import io.hotpair.engine.kernel.node.ring.SlotState;
 import io.hotpair.journal.record.BatchWriter;
 import io.hotpair.journal.record.RecordWriter;
+import io.hotpair.journal.record.RunCursor;
 import org.agrona.concurrent.NanoClock;
 
 /**
@@ -35,6 +36,7 @@ final class ReplicateStage {
   private final RulesVersionTracker rules;
   private final JournalStage journalStage;
   private final BatchWriter ownBatch = new BatchWriter();
+  private final RunCursor run = new RunCursor();
   private final RecordWriter writer = new RecordWriter();
   private long position;
   private boolean isStalled;
@@ -83,11 +85,11 @@ final class ReplicateStage {
     }
     while (position < journaled && (isUnlimited || position == first || !turn.isOver())) {
       RingSlot slot = ring.slot(position + 1);
-      int count = 1;
+      int count = (int) (slot.lastPosition() - position);
       if (isToBeSent(slot)) {
         assert protocol.isSequencing() : "only the primary replicates";
         BatchWriter batch = batchFrom(slot, journaled);
-        count = Math.max(1, batch.count());
+        count = batch.isEmpty() ? count : batch.count();
         if (batch.isEmpty() ? send(slot) : output.record(batch.seal(), 0, batch.length())) {
           ring.report(observer, StageObserver.Stage.SENT, position, position + count);
           isStalled = false;
@@ -98,7 +100,9 @@ final class ReplicateStage {
       position += count;
     }
     if (position != first) {
-      ring.replicated().set(position);
+      // The rest of a run is found from its start, so its positions are freed together.
+      RingSlot last = ring.slot(position);
+      ring.replicated().set(position == last.lastPosition() ? position : last.firstPosition() - 1);
     }
     return (int) (position - first);
   }
@@ -114,14 +118,18 @@ final class ReplicateStage {
     // Without a backlog, the journal has just encoded and checksummed exactly these operations.
     BatchWriter appended = journalStage.lastBatch();
     if (appended.count() == journaled - position
-        && appended.continues(first.sequence() - 1, first.epoch())) {
+        && appended.continues(first.sequence() + first.indexOf(position), first.epoch())) {
       return appended;
     }
     ownBatch.clear();
     ownBatch.growTo(output.recordDatagramLength());
-    for (long at = position + 1; at <= journaled; at++) {
+    for (long at = position + 1; at <= journaled; at = position + 1 + ownBatch.count()) {
       RingSlot slot = ring.slot(at);
-      if (slot.state() != SlotState.JOURNALED || !rules.isBatched(slot) || !ownBatch.add(slot)) {
+      if (!isToBeSent(slot) || !rules.isBatched(slot)) {
+        break;
+      }
+      ownBatch.addAll(run.wrap(slot, slot.indexOf(at)));
+      if (!run.isAtEnd()) {
         break;
       }
     }
@@ -129,6 +137,7 @@ final class ReplicateStage {
   }
 
   private boolean send(RingSlot slot) {
+    assert slot.count() == 1 : "a primary has runs only under rules with batches";
     writer.complete(slot.buffer(), slot);
     return output.record(slot.buffer(), 0, slot.recordLength());
   }

@@ -18,7 +18,7 @@ record SequencedState(
     ReplicatedClock clock) {
   void onJournaled(RingSlot slot) {
     clock.onRecord(slot.timestampNs());
-    sessions.onTaken(slot.kind(), slot.sessionId(), slot.clientSequence());
+    sessions.onTaken(slot.kind(), slot.sessionId(), slot.clientSequence() + slot.count() - 1);
     links.onJournaled(slot);
     if (slot.kind() == RecordKind.RULES) {
       rules.onJournaled(slot);

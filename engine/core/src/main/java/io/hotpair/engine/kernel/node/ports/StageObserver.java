@@ -38,4 +38,17 @@ public interface StageObserver {
    * client sent.
    */
   void on(Stage stage, long sessionId, long clientSequence, long sequence);
+
+  /** Calls {@link #on} for consecutive operations of one session. A sequence of 0 stays 0. */
+  static void onEach(
+      StageObserver observer,
+      Stage stage,
+      long sessionId,
+      long clientSequence,
+      long sequence,
+      int count) {
+    for (int i = 0; i < count; i++) {
+      observer.on(stage, sessionId, clientSequence + i, sequence == 0 ? 0 : sequence + i);
+    }
+  }
 }

@@ -82,6 +82,11 @@ public final class ClientSequences {
     closed.add(sessionId);
   }
 
+  /** Returns the highest client sequence that has arrived from a session's client. */
+  public long lastSeen(long sessionId) {
+    return seenOf.get(sessionId);
+  }
+
   /**
    * Notes that an operation has arrived from its client. Returns true if it is a retransmission of
    * an operation that this node has already received.
@@ -139,14 +144,19 @@ public final class ClientSequences {
     RecordKind kind = slot.kind();
     long sessionId = slot.sessionId();
     if (kind == RecordKind.OPERATION) {
-      if (lastOf.get(sessionId) >= slot.clientSequence()) {
-        lastOf.put(sessionId, slot.clientSequence() - 1);
-      }
+      onUndoneFrom(sessionId, slot.clientSequence());
     } else if (kind == RecordKind.SESSION_OPEN) {
       lastOf.remove(sessionId);
     } else if (kind == RecordKind.SESSION_CLOSE) {
       lastOf.put(sessionId, slot.clientSequence());
       closed.remove(sessionId);
+    }
+  }
+
+  /** Reverts a session's operations from a client sequence on. */
+  public void onUndoneFrom(long sessionId, long clientSequence) {
+    if (lastOf.get(sessionId) >= clientSequence) {
+      lastOf.put(sessionId, clientSequence - 1);
     }
   }
 }

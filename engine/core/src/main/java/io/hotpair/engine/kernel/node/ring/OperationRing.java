@@ -7,7 +7,9 @@ import com.lmax.disruptor.SingleProducerSequencer;
 import com.lmax.disruptor.YieldingWaitStrategy;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.node.ports.StageTimes;
+import io.hotpair.journal.record.PackLayout;
 import io.hotpair.journal.record.RecordLayout;
+import io.hotpair.journal.record.RunLayout;
 import java.nio.ByteBuffer;
 import java.util.function.IntSupplier;
 import org.agrona.BitUtil;
@@ -23,7 +25,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * could hide records from a view change or a truncation, and no race can take a reserved slot.
  * Other threads use a {@link ProducerQueue}.
  *
- * <p>A position identifies a slot in the ring. It is not the sequence of the record in that slot.
+ * <p>A position identifies a record's place in the ring. It is not the record's sequence. A run of
+ * operations takes one position for each, so every bound counts operations (T4), and a stage can
+ * stop anywhere. But the run fills only the slot at its last position, and its bytes end with that
+ * slot's memory. A position that is freed therefore never holds a later operation's bytes.
  */
 public final class OperationRing {
   /** Returned instead of a position if the ring is full. */
@@ -35,8 +40,19 @@ public final class OperationRing {
    */
   private static final int USUAL_RECORD_LENGTH = 256;
 
+  /** Holds any batch, from a client or from the primary. */
+  static final int MAX_RUN_LENGTH = PackLayout.MAX_LENGTH;
+
   private final Sequencer ring;
   private final RingSlot[] slots;
+
+  /** For each position, the distance to the last position of its run. */
+  private final char[] toLast;
+
+  /** The slots' usual memory, after room for a run that wraps around the ring's end. */
+  private final UnsafeBuffer memory;
+
+  private final int slotLength;
   private final Sequence journaled = new Sequence();
   private final Sequence replicated = new Sequence();
   private final Sequence committed = new Sequence();
@@ -67,11 +83,13 @@ public final class OperationRing {
     requests = new RequestShare(size, applied);
     keptFreeOfRecords = size / 32 + 1;
     maxRecordLength = align(RecordLayout.recordLength(maxPayloadLength));
-    int slotLength = Math.min(USUAL_RECORD_LENGTH, maxRecordLength);
-    ByteBuffer memory = allocate(size * slotLength);
+    slotLength = Math.min(USUAL_RECORD_LENGTH, maxRecordLength);
+    memory = new UnsafeBuffer(allocate(MAX_RUN_LENGTH + size * slotLength));
+    toLast = new char[size];
     slots = new RingSlot[size];
     for (int i = 0; i < size; i++) {
-      slots[i] = new RingSlot(new UnsafeBuffer(memory, i * slotLength, slotLength));
+      slots[i] =
+          new RingSlot(new UnsafeBuffer(memory, MAX_RUN_LENGTH + i * slotLength, slotLength));
     }
     // Every consumer polls, so the wait strategy is never used.
     ring = new SingleProducerSequencer(size, new YieldingWaitStrategy());
@@ -137,11 +155,11 @@ public final class OperationRing {
   }
 
   /**
-   * Claims a slot for a replicated or replayed record. Returns its position, or {@link #FULL} if
-   * {@link #freeForRecords} is 0.
+   * Claims positions for replicated or replayed records. Returns the last one, or {@link #FULL} if
+   * {@link #freeForRecords} is too low.
    */
-  long tryClaimForRecord() {
-    return freeForRecords() > 0 ? tryClaim() : FULL;
+  long tryClaimForRecords(int count) {
+    return freeForRecords() >= count ? tryClaim(count) : FULL;
   }
 
   /**
@@ -162,8 +180,13 @@ public final class OperationRing {
 
   /** Claims any free slot, including a reserved one. Returns its position, or {@link #FULL}. */
   long tryClaim() {
+    return tryClaim(1);
+  }
+
+  /** Claims positions for a run. Returns the last one, or {@link #FULL}. */
+  long tryClaim(int count) {
     try {
-      return ring.tryNext();
+      return ring.tryNext(count);
     } catch (InsufficientCapacityException e) {
       return FULL;
     }
@@ -173,20 +196,43 @@ public final class OperationRing {
     return slots.length;
   }
 
+  /** Returns the slot that holds the record at a position. */
   public RingSlot slot(long position) {
-    return slots[(int) position & (slots.length - 1)];
+    return slots[indexOf(position + toLast[indexOf(position)])];
+  }
+
+  private int indexOf(long position) {
+    return (int) position & (slots.length - 1);
+  }
+
+  /** Returns the length of the longest operation that may be part of a run. */
+  public int maxLengthInRun() {
+    return Math.min(maxPayloadLength, slotLength - RunLayout.MAX_HEADER_LENGTH);
   }
 
   /**
-   * Returns a claimed slot, after growing the slot's buffer to fit a record of the given length.
-   * The buffer never shrinks.
+   * Prepares the slot for claimed positions. A lone record's slot grows to fit it, and never
+   * shrinks.
+   *
+   * @param length the number of bytes of the payload or run.
    */
-  RingSlot slot(long position, int recordLength) {
-    RingSlot slot = slot(position);
-    if (slot.buffer().capacity() < recordLength) {
-      int length = align(BitUtil.findNextPositivePowerOfTwo(recordLength));
-      slot.buffer().wrap(allocate(Math.min(length, maxRecordLength)));
+  RingSlot prepare(long last, int count, int length) {
+    RingSlot slot = slots[indexOf(last)];
+    for (int distance = 0; distance < count; distance++) {
+      toLast[indexOf(last - distance)] = (char) distance;
     }
+    if (count > 1) {
+      assert length <= Math.min(MAX_RUN_LENGTH, count * slotLength) : "a run fits in its positions";
+      int end = MAX_RUN_LENGTH + (indexOf(last) + 1) * slotLength;
+      slot.claimed(last - count + 1, last, memory, end - length);
+      return slot;
+    }
+    int recordLength = RecordLayout.recordLength(length);
+    if (slot.own().capacity() < recordLength) {
+      int grown = align(BitUtil.findNextPositivePowerOfTwo(recordLength));
+      slot.own().wrap(allocate(Math.min(grown, maxRecordLength)));
+    }
+    slot.claimed(last, last, slot.own(), RecordLayout.PAYLOAD_OFFSET);
     return slot;
   }
 
@@ -194,8 +240,10 @@ public final class OperationRing {
   public void report(StageObserver observer, StageObserver.Stage stage, long after, long last) {
     for (long at = after + 1; at <= last && observer != StageObserver.NONE; at++) {
       RingSlot slot = slot(at);
-      if (slot.state() == SlotState.JOURNALED) {
-        observer.on(stage, slot.sessionId(), slot.clientSequence(), slot.sequence());
+      int index = slot.indexOf(at);
+      if (slot.state() == SlotState.JOURNALED && index < slot.count()) {
+        observer.on(
+            stage, slot.sessionId(), slot.clientSequence() + index, slot.sequence() + index);
       }
     }
   }
@@ -205,7 +253,7 @@ public final class OperationRing {
   }
 
   void publish(long position) {
-    sampler.onPublished(position, slot(position));
+    sampler.onPublished(slots[indexOf(position)]);
     ring.publish(position);
   }
 

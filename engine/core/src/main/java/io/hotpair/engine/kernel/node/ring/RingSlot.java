@@ -5,17 +5,26 @@ import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.record.RecordLayout;
+import io.hotpair.journal.record.RunLayout;
 import io.hotpair.journal.sbe.RecordKind;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One slot of the ring. A slot holds a record's fields and payload. Its header is encoded only if
- * the record cannot be part of a batch. The sequencing thread owns the slot until the record is
- * committed. After that, the slot is read-only.
+ * One slot of the ring. A slot holds a record, or a {@linkplain RunLayout run} of a remote client's
+ * operations (T4). The fields are those of the first record. A record's header is encoded only if
+ * the record cannot be part of a batch. The sequencing thread owns a record until it is committed.
+ * After that, the record is read-only.
  */
 public final class RingSlot implements Operation, RecordFields {
-  private final UnsafeBuffer buffer;
+  /** This slot's own memory. A run also uses that of the slots before it. */
+  private final UnsafeBuffer own;
+
+  private UnsafeBuffer buffer;
+  private int payloadOffset;
+  private long firstPosition;
+  private long lastPosition;
+  private int count;
   private SlotState state = SlotState.DROPPED;
   private RecordKind kind = RecordKind.NULL_VAL;
   private long epoch;
@@ -27,8 +36,22 @@ public final class RingSlot implements Operation, RecordFields {
   private boolean isPossibleRepeat;
   private @Nullable PositionRequest positionRequest;
 
-  RingSlot(UnsafeBuffer buffer) {
-    this.buffer = buffer;
+  RingSlot(UnsafeBuffer own) {
+    this.own = own;
+    buffer = own;
+  }
+
+  UnsafeBuffer own() {
+    return own;
+  }
+
+  /** Gives the slot its positions, one for each record, and the place of the first payload. */
+  void claimed(long first, long last, UnsafeBuffer memory, int offset) {
+    firstPosition = first;
+    lastPosition = last;
+    count = (int) (last - first + 1);
+    payloadOffset = offset;
+    buffer = memory;
   }
 
   /**
@@ -52,7 +75,7 @@ public final class RingSlot implements Operation, RecordFields {
     timestampNs = leastTimeNs;
   }
 
-  /** Copies a sequenced record into the slot. */
+  /** Copies a sequenced record or run into the slot. */
   void record(RecordFields record, boolean isReplayed) {
     state = isReplayed ? SlotState.REPLAYED : SlotState.SEQUENCED;
     kind = record.kind();
@@ -63,8 +86,7 @@ public final class RingSlot implements Operation, RecordFields {
     clientSequence = record.clientSequence();
     payloadLength = record.payloadLength();
     isPossibleRepeat = isReplayed;
-    buffer.putBytes(
-        RecordLayout.PAYLOAD_OFFSET, record.buffer(), record.payloadOffset(), payloadLength);
+    buffer.putBytes(payloadOffset, record.buffer(), record.payloadOffset(), record.runLength());
   }
 
   /** Makes the slot a local request to resend an operation's answer. */
@@ -90,6 +112,37 @@ public final class RingSlot implements Operation, RecordFields {
   public void state(SlotState next) {
     assert state.mayBecome(next) : "a slot only moves forward";
     state = next;
+  }
+
+  /**
+   * Discards the records after the first {@code kept}, which must be committed. The apply thread
+   * may be among those, but reaches no other before it has seen a later commit position.
+   */
+  public void keepOnly(int kept) {
+    assert kept > 0 && kept < count : "a truncation splits a run";
+    count = kept;
+  }
+
+  public long firstPosition() {
+    return firstPosition;
+  }
+
+  public long lastPosition() {
+    return lastPosition;
+  }
+
+  /** Returns the index of the record at a position. From {@link #count} on, it is discarded. */
+  public int indexOf(long position) {
+    return (int) (position - firstPosition);
+  }
+
+  @Override
+  public int count() {
+    return count;
+  }
+
+  public long lastSequence() {
+    return sequence + count - 1;
   }
 
   public void possibleRepeat(boolean isRepeat) {
@@ -125,7 +178,7 @@ public final class RingSlot implements Operation, RecordFields {
 
   @Override
   public int payloadOffset() {
-    return RecordLayout.PAYLOAD_OFFSET;
+    return payloadOffset;
   }
 
   @Override
@@ -158,7 +211,7 @@ public final class RingSlot implements Operation, RecordFields {
     return isPossibleRepeat;
   }
 
-  /** Returns the buffer that holds the payload, after room for the record's header. */
+  /** Returns the buffer that holds the payload. A lone record has room for its header before it. */
   @Override
   public UnsafeBuffer buffer() {
     return buffer;
@@ -166,7 +219,7 @@ public final class RingSlot implements Operation, RecordFields {
 
   @Override
   public int offset() {
-    return RecordLayout.PAYLOAD_OFFSET;
+    return payloadOffset;
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.service.CloseReason;
 import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.record.RecordLayout;
+import io.hotpair.journal.record.RunLayout;
 import io.hotpair.journal.sbe.AdmitEncoder;
 import io.hotpair.journal.sbe.EpochStartEncoder;
 import io.hotpair.journal.sbe.QueryEncoder;
@@ -32,6 +33,7 @@ public final class SlotPublisher {
   private final RulesEncoder rules = new RulesEncoder();
   private final SessionOpenedEncoder sessionOpened = new SessionOpenedEncoder();
   private final QueryEncoder query = new QueryEncoder();
+  private final Offers measured = new Offers();
   private final boolean isForProducers;
 
   public SlotPublisher(OperationRing ring) {
@@ -47,10 +49,45 @@ public final class SlotPublisher {
     return isForProducers ? ring.tryClaimForProducer() : ring.tryClaimForClient();
   }
 
-  /** Publishes a client's operation for sequencing. */
+  /** Publishes a link's operation for sequencing. */
   public boolean operation(
       long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
     return copy(RecordKind.OPERATION, sessionId, clientSequence, buffer, offset, length);
+  }
+
+  /**
+   * Publishes a remote client's next operations as one run, and passes them. The run ends where the
+   * ring is full, after {@code maxCount} operations, or at a long operation, which is a run of one.
+   */
+  public boolean operations(Offers offers, int maxCount) {
+    long most = Math.min(maxCount, ring.freeForClients());
+    if (most == 0) {
+      return false;
+    }
+    int count = 1;
+    int length = offers.length();
+    int longest = length <= ring.maxLengthInRun() ? ring.maxLengthInRun() : -1;
+    measured.wrap(offers).next();
+    for (; count < most && !measured.isEmpty() && measured.length() <= longest; measured.next()) {
+      int added = RunLayout.headerLength(measured.length()) + measured.length();
+      if (length + added > OperationRing.MAX_RUN_LENGTH) {
+        break;
+      }
+      length += added;
+      count++;
+    }
+    long last = ring.tryClaim(count);
+    RingSlot slot = ring.prepare(last, count, length);
+    slot.unsequenced(
+        RecordKind.OPERATION, offers.sessionId(), offers.clientSequence(), offers.length());
+    int at = slot.offset();
+    for (int i = 0; i < count; i++, offers.next()) {
+      at = i == 0 ? at : RunLayout.putHeader(slot.buffer(), at, offers.length());
+      slot.buffer().putBytes(at, offers.buffer(), offers.offset(), offers.length());
+      at += offers.length();
+    }
+    ring.publish(last);
+    return true;
   }
 
   /** Publishes a request about a session name for sequencing. */
@@ -230,16 +267,15 @@ public final class SlotPublisher {
   }
 
   /**
-   * Publishes a record that is already sequenced, either received from the primary or replayed from
-   * the journal.
+   * Publishes a record or run that is already sequenced, either received from the primary or
+   * replayed from the journal.
    */
   public boolean record(RecordFields record, boolean isReplayed) {
-    long position = ring.tryClaimForRecord();
+    long position = ring.tryClaimForRecords(record.count());
     if (position == OperationRing.FULL) {
       return false;
     }
-    ring.slot(position, RecordLayout.recordLength(record.payloadLength()))
-        .record(record, isReplayed);
+    ring.prepare(position, record.count(), record.runLength()).record(record, isReplayed);
     ring.publish(position);
     return true;
   }
@@ -248,7 +284,7 @@ public final class SlotPublisher {
   public void snapshot(long lastSequence) {
     long position = ring.tryClaim();
     assert position != OperationRing.FULL : "the caller has checked for room";
-    ring.slot(position).snapshot(lastSequence);
+    ring.prepare(position, 1, 0).snapshot(lastSequence);
     ring.publish(position);
   }
 
@@ -260,7 +296,7 @@ public final class SlotPublisher {
   public void repeatRequest(long sessionId, long clientSequence) {
     long position = ring.tryClaimForRequest(false);
     if (position != OperationRing.FULL) {
-      ring.slot(position).repeatRequest(sessionId, clientSequence);
+      ring.prepare(position, 1, 0).repeatRequest(sessionId, clientSequence);
       ring.publish(position);
     }
   }
@@ -302,7 +338,7 @@ public final class SlotPublisher {
    */
   private RingSlot claimed(
       long position, RecordKind kind, long sessionId, long clientSequence, int payloadLength) {
-    RingSlot slot = ring.slot(position, RecordLayout.recordLength(payloadLength));
+    RingSlot slot = ring.prepare(position, 1, payloadLength);
     slot.unsequenced(kind, sessionId, clientSequence, payloadLength);
     return slot;
   }

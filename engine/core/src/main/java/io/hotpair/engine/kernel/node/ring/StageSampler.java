@@ -62,19 +62,29 @@ public final class StageSampler {
     return samples[(int) block & (samples.length - 1)];
   }
 
-  void onPublished(long position, RingSlot slot) {
-    if (isSampled(position)
-        && (slot.state() == SlotState.UNSEQUENCED || slot.state() == SlotState.SEQUENCED)
-        && slot.kind() == RecordKind.OPERATION) {
-      Sample sample = sampleOf(position >> BLOCK_SHIFT);
-      sample.position = position;
-      sample.publishedNs = clock.nanoTime();
+  void onPublished(RingSlot slot) {
+    if (!isOn
+        || slot.kind() != RecordKind.OPERATION
+        || (slot.state() != SlotState.UNSEQUENCED && slot.state() != SlotState.SEQUENCED)) {
+      return;
+    }
+    for (long block = slot.firstPosition() >> BLOCK_SHIFT;
+        block <= slot.lastPosition() >> BLOCK_SHIFT;
+        block++) {
+      long position = sampledIn(block);
+      if (position >= slot.firstPosition() && position <= slot.lastPosition()) {
+        sampleOf(block).position = position;
+        sampleOf(block).publishedNs = clock.nanoTime();
+      }
     }
   }
 
-  public void onAppending(long position) {
-    if (isSampled(position)) {
-      sampleOf(position >> BLOCK_SHIFT).appendingNs = clock.nanoTime();
+  /** Notes that the slots after one position, up to another, are about to be journaled. */
+  public void onAppending(long after, long last) {
+    for (long block = (after + 1) >> BLOCK_SHIFT; block <= last >> BLOCK_SHIFT; block++) {
+      if (hasSample(block, after, last)) {
+        sampleOf(block).appendingNs = clock.nanoTime();
+      }
     }
   }
 

@@ -58,9 +58,9 @@ public final class WaitingRequests {
       RingSlot slot = ring.slot(position);
       if (position > applied
           && slot.sessionId() == sessionId
-          && numberOf(slot) == number
+          && numberAt(position) == number
           && (slot.kind() == RecordKind.QUERY) == isQuery
-          && isAnswered(slot)) {
+          && isAnswered(position)) {
         return true;
       }
     }
@@ -72,8 +72,8 @@ public final class WaitingRequests {
     long end = Math.min(ring.lastPublished(), indexed + MAX_INDEXED_PER_CALL);
     while (indexed < end) {
       RingSlot slot = ring.slot(++indexed);
-      for (int probe = 0; probe < PROBES && isAnswered(slot); probe++) {
-        int index = indexOf(slot.sessionId(), numberOf(slot), probe);
+      for (int probe = 0; probe < PROBES && isAnswered(indexed); probe++) {
+        int index = indexOf(slot.sessionId(), numberAt(indexed), probe);
         if (positions[index] <= applied) {
           positions[index] = indexed;
           break;
@@ -82,21 +82,25 @@ public final class WaitingRequests {
     }
   }
 
-  /** Returns whether the slot leads to a response that a client may ask for again. */
-  private static boolean isAnswered(RingSlot slot) {
+  /** Returns whether a position leads to a response that a client may ask for again. */
+  private boolean isAnswered(long position) {
+    RingSlot slot = ring.slot(position);
     RecordKind kind = slot.kind();
     return switch (slot.state()) {
       case LOCAL -> true;
       case UNSEQUENCED, SEQUENCED, JOURNALED ->
-          kind == RecordKind.OPERATION
+          (kind == RecordKind.OPERATION && slot.indexOf(position) < slot.count())
               || kind == RecordKind.SESSION_OPEN
               || kind == RecordKind.QUERY;
       case REPLAYED, SNAPSHOT, DROPPED, MOVED -> false;
     };
   }
 
-  private static long numberOf(RingSlot slot) {
-    return slot.kind() == RecordKind.SESSION_OPEN ? 0 : slot.clientSequence();
+  private long numberAt(long position) {
+    RingSlot slot = ring.slot(position);
+    return slot.kind() == RecordKind.SESSION_OPEN
+        ? 0
+        : slot.clientSequence() + slot.indexOf(position);
   }
 
   private int indexOf(long sessionId, long number, int probe) {

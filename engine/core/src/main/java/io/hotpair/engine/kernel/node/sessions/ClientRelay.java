@@ -4,6 +4,7 @@ import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ports.RelayOutput;
 import io.hotpair.engine.kernel.node.ring.ClientSequences;
+import io.hotpair.engine.kernel.node.ring.Offers;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 
@@ -78,6 +79,9 @@ public final class ClientRelay {
    */
   private long cursor;
 
+  /** The number of the last message that a scan has visited. It shows progress inside a batch. */
+  private long scannedNumber;
+
   /** The start of the current half of the wait, which begins when {@link #cursor} moves. */
   private long cursorSinceNs;
 
@@ -130,9 +134,10 @@ public final class ClientRelay {
       isSecondHalf = true;
       cursorSinceNs = nowNs;
     }
+    long formerNumber = scannedNumber;
     long next = pending.scan(cursor, SCAN_LIMIT, visitor);
     // A busy primary is late, but it moves the cursor. Relaying would only add to its load.
-    if (next != cursor || waitingEnd == 0) {
+    if (next != cursor || scannedNumber != formerNumber || waitingEnd == 0) {
       cursor = next;
       isSecondHalf = false;
       cursorSinceNs = nowNs;
@@ -175,44 +180,39 @@ public final class ClientRelay {
     return protocol.peers().silentNs(protocol.view().primaryId(), nowNs) <= nowNs - timeNs;
   }
 
-  private boolean onPending(
-      long position,
-      PendingOperations.Kind kind,
-      long sessionId,
-      long number,
-      DirectBuffer buffer,
-      int offset,
-      int length) {
+  private boolean onPending(long position, PendingOperations.Kind kind, Offers message) {
+    long sessionId = message.sessionId();
+    long number = message.clientSequence();
+    scannedNumber = number;
     if (position < overdueEnd) {
       start(sessionId);
     }
     if (!isRelayed(sessionId)) {
       return false;
     }
+    DirectBuffer buffer = message.buffer();
     return switch (kind) {
       // Skip only what was forwarded on arrival. An apparent gap may be operations that are still
       // in flight from before the relay was last stopped.
       case OPERATION ->
-          number < nextToForward(sessionId) || forward(sessionId, number, buffer, offset, length);
-      case QUERY -> note(output.relayQuery(sessionId, number, buffer, offset, length));
+          number < nextToForward(sessionId)
+              || forward(sessionId, number, buffer, message.offset(), message.length());
+      case QUERY ->
+          note(output.relayQuery(sessionId, number, buffer, message.offset(), message.length()));
       case CLOSE -> note(output.relaySessionClose(sessionId));
     };
   }
 
-  /** Handles an operation that is not sequenced yet. The operation may be a retransmission. */
-  void onOperation(
-      long sessionId,
-      long clientSequence,
-      boolean isRepeat,
-      DirectBuffer buffer,
-      int offset,
-      int length) {
+  /** Handles the first of the operations, which is not sequenced yet. It may be a repeat. */
+  void onOperation(Offers offers, boolean isRepeat) {
+    long sessionId = offers.sessionId();
+    long clientSequence = offers.clientSequence();
     if (isRepeat && clientSequence == sequences.last(sessionId) + 1) {
       start(sessionId);
     }
     // A later operation must not overtake the backlog, which the cursor forwards in order.
     if (isRelayed(sessionId) && clientSequence <= nextToForward(sessionId)) {
-      forward(sessionId, clientSequence, buffer, offset, length);
+      forward(sessionId, clientSequence, offers.buffer(), offers.offset(), offers.length());
     }
   }
 
@@ -238,7 +238,7 @@ public final class ClientRelay {
     boolean isForwarded =
         isRelayed(sessionId) && note(output.relayQuery(sessionId, number, buffer, offset, length));
     if (!isForwarded && !isRepeat && isStandby()) {
-      pending.add(PendingOperations.Kind.QUERY, sessionId, number, buffer, offset, length);
+      pending.addQuery(sessionId, number, buffer, offset, length);
     }
   }
 

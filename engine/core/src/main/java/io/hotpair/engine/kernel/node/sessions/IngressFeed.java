@@ -9,6 +9,7 @@ import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.node.ring.ClientSequences;
+import io.hotpair.engine.kernel.node.ring.Offers;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.RefusalCause;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
@@ -21,6 +22,7 @@ import io.hotpair.engine.service.CloseReason;
 import io.hotpair.journal.sbe.QueryEncoder;
 import io.hotpair.journal.sbe.RecordKind;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
@@ -69,7 +71,8 @@ public final class IngressFeed {
   private final int window;
   private final StageObserver observer;
   private final Long2LongHashMap lastReceivedNs = new Long2LongHashMap(NEVER);
-  private final PendingOperations.Taker pendingTaker = this::sequence;
+  private final Offers arrived = new Offers();
+  private final Consumer<Offers> pendingTaker = this::sequence;
   private final LongPredicate pendingCloser = this::closePending;
   private long nowNs;
   private boolean isIntakePaused;
@@ -118,36 +121,66 @@ public final class IngressFeed {
   /** Handles an operation from a client. */
   public boolean onOffer(
       long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
+    onOffers(arrived.wrapOne(sessionId, clientSequence, buffer, offset, length));
+    return arrived.isEmpty();
+  }
+
+  /**
+   * Handles the entries of a client's batch, and returns how many. The caller must retry with the
+   * others.
+   */
+  public int onOffers(
+      long sessionId, long first, int count, DirectBuffer buffer, int offset, int length) {
+    onOffers(arrived.wrapBatch(sessionId, first, count, buffer, offset, length));
+    return count - arrived.count();
+  }
+
+  /** Passes the operations that it has handled. */
+  private void onOffers(Offers offers) {
+    long sessionId = offers.sessionId();
     long last = clientSequences.last(sessionId);
-    if (last == ClientSequences.UNKNOWN || length > maxOperationLength) {
-      return true;
+    if (last == ClientSequences.UNKNOWN || offers.length() > maxOperationLength) {
+      offers.skipAll();
+      return;
     }
     lastReceivedNs.put(sessionId, nowNs);
-    observer.on(StageObserver.Stage.INGRESS, sessionId, clientSequence, 0);
-    if (clientSequence <= last) {
-      onDuplicate(sessionId, clientSequence);
-      return true;
+    StageObserver.onEach(
+        observer,
+        StageObserver.Stage.INGRESS,
+        sessionId,
+        offers.clientSequence(),
+        0,
+        offers.count());
+    long seen = clientSequences.lastSeen(sessionId);
+    for (; offers.beginBy(Math.min(last, seen)); offers.next()) {
+      onDuplicate(sessionId, offers.clientSequence());
     }
-    if (isIntakePaused) {
-      // The operation must not wait in the stream, which other sessions and subscribers share (G3).
-      if (!clientSequences.onSeen(sessionId, clientSequence)) {
-        pending.add(sessionId, clientSequence, buffer, offset, length);
-      }
-      return true;
+    offers.skipThrough(last); // their records have overtaken them
+    if (protocol.isSequencing() && !isIntakePaused) {
+      sequence(offers);
+    } else {
+      keep(offers, seen);
     }
-    if (protocol.isSequencing()) {
-      boolean isDone = sequence(sessionId, clientSequence, buffer, offset, length);
-      if (isDone && !isRelayed) {
-        clientSequences.onSeen(sessionId, clientSequence);
-      }
-      return isDone;
+    if (!isRelayed) {
+      clientSequences.onSeen(sessionId, offers.clientSequence() - 1);
     }
-    boolean isRepeat = clientSequences.onSeen(sessionId, clientSequence);
-    if (!isRepeat) {
-      pending.add(sessionId, clientSequence, buffer, offset, length);
+  }
+
+  /**
+   * Queues operations on a standby, or while intake is paused. They must not wait in the stream,
+   * which other sessions and subscribers share (G3).
+   */
+  private void keep(Offers offers, long seen) {
+    for (; offers.beginBy(seen); offers.next()) {
+      relay.onOperation(offers, true);
     }
-    relay.onOperation(sessionId, clientSequence, isRepeat, buffer, offset, length);
-    return true;
+    if (!offers.isEmpty()) {
+      pending.add(offers);
+    }
+    for (; !offers.isEmpty() && relay.isRelayed(offers.sessionId()); offers.next()) {
+      relay.onOperation(offers, false);
+    }
+    offers.skipAll();
   }
 
   /**
@@ -180,20 +213,23 @@ public final class IngressFeed {
   }
 
   /**
-   * Sequences an operation if it is the next in its session. An out-of-order operation is ignored,
-   * and the client retransmits it. Returns false if the ring is full.
+   * Sequences and passes operations, until the ring is full. If they are not the next in their
+   * session, they are ignored, and the client retransmits them.
    */
-  private boolean sequence(
-      long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
-    if (clientSequence != clientSequences.last(sessionId) + 1) {
-      return true;
-    }
+  private void sequence(Offers offers) {
     assert protocol.isSequencing() : "only the primary sequences operations";
-    if (!publisher.operation(sessionId, clientSequence, buffer, offset, length)) {
-      return false;
+    long sessionId = offers.sessionId();
+    int maxRun = RulesFeature.OPERATIONS_ARE_BATCHED.isIn(rules.getAsInt()) ? Integer.MAX_VALUE : 1;
+    while (!offers.isEmpty()) {
+      if (offers.clientSequence() != clientSequences.last(sessionId) + 1
+          || offers.length() > maxOperationLength) {
+        offers.skipAll();
+      } else if (publisher.operations(offers, maxRun)) {
+        clientSequences.onTaken(RecordKind.OPERATION, sessionId, offers.clientSequence() - 1);
+      } else {
+        return;
+      }
     }
-    clientSequences.onTaken(RecordKind.OPERATION, sessionId, clientSequence);
-    return true;
   }
 
   /**

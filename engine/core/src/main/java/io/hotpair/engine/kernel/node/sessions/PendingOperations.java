@@ -1,7 +1,9 @@
 package io.hotpair.engine.kernel.node.sessions;
 
 import io.hotpair.engine.kernel.node.ring.ClientSequences;
+import io.hotpair.engine.kernel.node.ring.Offers;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
@@ -19,8 +21,8 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
  * standby is promoted, it sequences the queued operations immediately. {@link ClientRelay} forwards
  * messages that stay queued for too long. A primary queues messages while intake is paused.
  *
- * <p>The queue is bounded. A message that does not fit is dropped, and its client retransmits it.
- * Used on the sequencing thread.
+ * <p>A batch of operations is one entry. The queue is bounded. A message that does not fit is
+ * dropped, and its client retransmits it. Used on the sequencing thread.
  */
 public final class PendingOperations {
   private static final Kind[] KINDS = Kind.values();
@@ -31,15 +33,20 @@ public final class PendingOperations {
   private static final DirectBuffer NO_BYTES = new UnsafeBuffer(0, 0);
   private static final int SESSION_OFFSET = 0;
   private static final int CLIENT_SEQUENCE_OFFSET = 8;
-  private static final int BYTES_OFFSET = 16;
+  private static final int COUNT_OFFSET = 16;
+  private static final int FIRST_LENGTH_OFFSET = 20;
+  private static final int BYTES_OFFSET = 24;
 
   private final OneToOneRingBuffer queue;
   private final ClientSequences clientSequences;
   private final ControlledMessageHandler trimmer = this::onTrim;
   private final ControlledMessageHandler drainer = this::onDrain;
-  private Taker taker;
+  private final Offers entry = new Offers();
+  private Consumer<Offers> taker;
   private LongPredicate closer;
-  private boolean isRefused;
+
+  /** How many more operations the current drain may pass on. */
+  private int left;
 
   /**
    * The type of a pending message. A primary sequences the operations and the close requests.
@@ -66,26 +73,10 @@ public final class PendingOperations {
   @FunctionalInterface
   interface Visitor {
     /**
-     * Visits a pending message. Returns false to stop the scan at this message.
-     *
-     * @param number the client sequence of an operation, or the number of a query.
+     * Visits a pending message, which is the first in {@code message}. A query has its number in
+     * place of a client sequence. Returns false to stop the scan at this message.
      */
-    boolean onPending(
-        long position,
-        Kind kind,
-        long sessionId,
-        long number,
-        DirectBuffer buffer,
-        int offset,
-        int length);
-  }
-
-  /** Takes operations that are to be sequenced. */
-  @FunctionalInterface
-  public interface Taker {
-    /** Takes an operation. Returns false if there is no room now. */
-    boolean onPending(
-        long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length);
+    boolean onPending(long position, Kind kind, Offers message);
   }
 
   /**
@@ -103,24 +94,54 @@ public final class PendingOperations {
                 ByteBuffer.allocateDirect(capacity + RingBufferDescriptor.TRAILER_LENGTH)));
   }
 
-  /** Queues a copy of an operation. */
-  public void add(
-      long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
-    add(Kind.OPERATION, sessionId, clientSequence, buffer, offset, length);
+  /** Queues a copy of operations. */
+  public void add(Offers offers) {
+    add(Kind.OPERATION, offers);
+  }
+
+  void addQuery(long sessionId, long number, DirectBuffer buffer, int offset, int length) {
+    add(Kind.QUERY, entry.wrapOne(sessionId, number, buffer, offset, length));
   }
 
   void addClose(long sessionId) {
-    add(Kind.CLOSE, sessionId, 0, NO_BYTES, 0, 0);
+    add(Kind.CLOSE, entry.wrapOne(sessionId, 0, NO_BYTES, 0, 0));
   }
 
-  void add(Kind kind, long sessionId, long number, DirectBuffer buffer, int offset, int length) {
-    int index = queue.tryClaim(kind.type, BYTES_OFFSET + length);
+  private void add(Kind kind, Offers message) {
+    int length = BYTES_OFFSET + message.totalLength();
+    int index = length <= queue.maxMsgLength() ? queue.tryClaim(kind.type, length) : -1;
     if (index >= 0) {
-      queue.buffer().putLong(index + SESSION_OFFSET, sessionId);
-      queue.buffer().putLong(index + CLIENT_SEQUENCE_OFFSET, number);
-      queue.buffer().putBytes(index + BYTES_OFFSET, buffer, offset, length);
+      MutableDirectBuffer buffer = queue.buffer();
+      buffer.putLong(index + SESSION_OFFSET, message.sessionId());
+      buffer.putLong(index + CLIENT_SEQUENCE_OFFSET, message.clientSequence());
+      buffer.putInt(index + COUNT_OFFSET, message.count());
+      buffer.putInt(index + FIRST_LENGTH_OFFSET, message.length());
+      buffer.putBytes(
+          index + BYTES_OFFSET, message.buffer(), message.offset(), message.totalLength());
       queue.commit(index);
     }
+  }
+
+  /**
+   * Wraps the part of an entry that has not been sequenced. Nothing is left of a closed session's
+   * entry, which never will be.
+   */
+  private Offers unsequenced(Kind kind, DirectBuffer buffer, int index, int length) {
+    entry.wrap(
+        buffer.getLong(index + SESSION_OFFSET),
+        buffer.getLong(index + CLIENT_SEQUENCE_OFFSET),
+        buffer.getInt(index + COUNT_OFFSET),
+        buffer,
+        index + BYTES_OFFSET,
+        buffer.getInt(index + FIRST_LENGTH_OFFSET),
+        index + length);
+    long last = clientSequences.last(entry.sessionId());
+    if (last == ClientSequences.UNKNOWN) {
+      entry.skipAll();
+    } else if (kind != Kind.CLOSE) {
+      entry.skipThrough(kind == Kind.QUERY ? clientSequences.lastQuery(entry.sessionId()) : last);
+    }
+    return entry;
   }
 
   /** Removes sequenced messages from the head of the queue. */
@@ -129,19 +150,9 @@ public final class PendingOperations {
   }
 
   private Action onTrim(int type, MutableDirectBuffer buffer, int index, int length) {
-    return isSequenced(Kind.of(type), buffer, index) ? Action.CONTINUE : Action.ABORT;
-  }
-
-  /**
-   * Returns whether a message has been sequenced, or never will be because its session is closed.
-   */
-  private boolean isSequenced(Kind kind, DirectBuffer buffer, int index) {
-    long sessionId = buffer.getLong(index + SESSION_OFFSET);
-    long number = buffer.getLong(index + CLIENT_SEQUENCE_OFFSET);
-    long last = clientSequences.last(sessionId);
-    return last == ClientSequences.UNKNOWN
-        || (kind == Kind.OPERATION && number <= last)
-        || (kind == Kind.QUERY && number <= clientSequences.lastQuery(sessionId));
+    return unsequenced(Kind.of(type), buffer, index, length).isEmpty()
+        ? Action.CONTINUE
+        : Action.ABORT;
   }
 
   /**
@@ -149,29 +160,28 @@ public final class PendingOperations {
    * or a close request, that message is discarded.
    *
    * @param from the position at which to start: either 0 or the result of an earlier call.
-   * @param limit the maximum number of entries to examine.
+   * @param limit the number of messages after which the scan ends with the current entry.
    * @return the position at which the next call should start.
    */
   long scan(long from, int limit, Visitor visitor) {
     MutableDirectBuffer buffer = queue.buffer();
     long position = Math.max(from, queue.consumerPosition());
-    for (int i = 0; i < limit && position < end(); i++) {
+    for (int examined = 0; examined < limit && position < end(); examined++) {
       int record = (int) position & (queue.capacity() - 1);
       int recordLength = buffer.getInt(RecordDescriptor.lengthOffset(record));
       int type = buffer.getInt(RecordDescriptor.typeOffset(record));
       int index = RecordDescriptor.encodedMsgOffset(record);
-      if (type != RingBuffer.PADDING_MSG_TYPE_ID && !isSequenced(Kind.of(type), buffer, index)) {
-        if (!visitor.onPending(
-            position,
-            Kind.of(type),
-            buffer.getLong(index + SESSION_OFFSET),
-            buffer.getLong(index + CLIENT_SEQUENCE_OFFSET),
-            buffer,
-            index + BYTES_OFFSET,
-            recordLength - RecordDescriptor.HEADER_LENGTH - BYTES_OFFSET)) {
-          break;
+      if (type != RingBuffer.PADDING_MSG_TYPE_ID) {
+        Kind kind = Kind.of(type);
+        Offers rest =
+            unsequenced(kind, buffer, index, recordLength - RecordDescriptor.HEADER_LENGTH);
+        examined += Math.max(0, rest.count() - 1);
+        for (; !rest.isEmpty(); rest.next()) {
+          if (!visitor.onPending(position, kind, rest)) {
+            return position;
+          }
         }
-        if (type != Kind.OPERATION.type) {
+        if (kind != Kind.OPERATION) {
           buffer.putLong(index + SESSION_OFFSET, NO_SESSION);
         }
       }
@@ -189,36 +199,44 @@ public final class PendingOperations {
    * Passes on operations and close requests in order of arrival. Returns true if the queue is now
    * empty.
    *
+   * @param next sequences operations, and passes those for which it has room.
    * @param close closes a session, or returns false if there is no room now.
    */
-  public boolean drain(Taker next, LongPredicate close, int limit) {
+  public boolean drain(Consumer<Offers> next, LongPredicate close, int limit) {
     taker = next;
     closer = close;
-    isRefused = false;
-    int left = limit;
-    while (queue.size() > 0 && !isRefused && left > 0) {
-      // A single read stops where the buffer wraps.
-      left -= queue.controlledRead(drainer, left);
+    left = limit;
+    while (queue.size() > 0 && left > 0) {
+      queue.controlledRead(drainer); // a single read stops where the buffer wraps
     }
     return queue.size() == 0;
   }
 
   private Action onDrain(int type, MutableDirectBuffer buffer, int index, int length) {
-    long sessionId = buffer.getLong(index + SESSION_OFFSET);
+    Kind kind = Kind.of(type);
+    Offers rest = unsequenced(kind, buffer, index, length);
+    int count = rest.count();
     boolean isTaken =
-        switch (Kind.of(type)) {
-          case OPERATION ->
-              taker.onPending(
-                  sessionId,
-                  buffer.getLong(index + CLIENT_SEQUENCE_OFFSET),
-                  buffer,
-                  index + BYTES_OFFSET,
-                  length - BYTES_OFFSET);
-          case CLOSE -> closer.test(sessionId);
-          case QUERY -> true;
-        };
-    isRefused = !isTaken;
-    return isTaken ? Action.CONTINUE : Action.ABORT;
+        count == 0
+            || switch (kind) {
+              case OPERATION -> take(rest);
+              case CLOSE -> closer.test(rest.sessionId());
+              case QUERY -> true;
+            };
+    left = isTaken ? left - Math.max(1, count) : 0;
+    if (!isTaken) {
+      return Action.ABORT;
+    }
+    return left > 0 ? Action.CONTINUE : Action.BREAK;
+  }
+
+  /** Returns whether nothing is left to do for a batch. One that the taker ignores is done. */
+  private boolean take(Offers batch) {
+    boolean isWhole = batch.count() <= left;
+    long before = clientSequences.last(batch.sessionId());
+    batch.limit(left);
+    taker.accept(batch);
+    return batch.isEmpty() && (isWhole || clientSequences.last(batch.sessionId()) == before);
   }
 
   public boolean isEmpty() {

@@ -40,9 +40,7 @@ class StageSamplerTest {
     }
     assertEquals(last, ring.lastPublished());
     nowNs += 1;
-    for (long at = after + 1; at <= last; at++) {
-      sampler.onAppending(at);
-    }
+    sampler.onAppending(after, last);
     nowNs += 10;
     sampler.onJournaled(after, last);
     nowNs += 100;

@@ -4,12 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.node.ring.ClientBatch;
 import io.hotpair.engine.kernel.node.ring.ClientSequences;
+import io.hotpair.engine.kernel.node.ring.Offers;
 import io.hotpair.journal.sbe.RecordKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,7 @@ class PendingOperationsTest {
 
   @Test
   void shouldCountTheLimitOverTheEndOfItsBuffer() {
-    // Each entry has 32 bytes, so the second batch of 20 wraps around the 1,024-byte buffer.
+    // Each entry has 40 bytes, so the second batch of 20 wraps around the 1,024-byte buffer.
     add(1, 20);
     assertTrue(pending.drain(this::take, id -> true, 20));
     add(21, 40);
@@ -76,27 +77,52 @@ class PendingOperationsTest {
   void shouldDropOperationsWhenFull() {
     add(1, 40);
     assertTrue(pending.drain(this::take, id -> true, Integer.MAX_VALUE));
-    assertTrue(!taken.isEmpty() && taken.size() <= CAPACITY / 32, "taken " + taken);
+    assertTrue(!taken.isEmpty() && taken.size() <= CAPACITY / 40, "taken " + taken);
     assertEquals(numbers(1, taken.size()), taken);
+  }
+
+  @Test
+  void shouldCountTheLimitInsideABatch() {
+    pending.add(ClientBatch.of(SESSION, 1, 7));
+    clientSequences.onTaken(RecordKind.OPERATION, SESSION, 2);
+    assertEquals(0, pending.trim(Integer.MAX_VALUE));
+
+    assertFalse(pending.drain(this::take, id -> true, 2));
+    assertEquals(numbers(3, 4), taken);
+    room = 3;
+    assertFalse(pending.drain(this::take, id -> true, 32));
+    room = 5;
+    assertTrue(pending.drain(this::take, id -> true, 2));
+    assertEquals(numbers(3, 7), taken);
+  }
+
+  @Test
+  void shouldNotBeBlockedByALongBatchThatIsOutOfOrder() {
+    pending.add(ClientBatch.of(SESSION, 2, 7));
+    assertTrue(pending.drain(Offers::skipAll, id -> true, 2));
+  }
+
+  @Test
+  void shouldDropABatchThatIsTooLongForTheQueue() {
+    pending.add(ClientBatch.of(SESSION, 1, 20));
+    assertTrue(pending.isEmpty());
   }
 
   private void add(long first, long last) {
     for (long i = first; i <= last; i++) {
       bytes.putLong(0, i);
-      pending.add(SESSION, i, bytes, 0, Long.BYTES);
+      pending.add(new Offers().wrapOne(SESSION, i, bytes, 0, Long.BYTES));
     }
   }
 
-  private boolean take(
-      long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
-    if (taken.size() >= room) {
-      return false;
+  private void take(Offers offers) {
+    for (; !offers.isEmpty() && taken.size() < room; offers.next()) {
+      assertEquals(SESSION, offers.sessionId());
+      assertEquals(Long.BYTES, offers.length());
+      assertEquals(offers.clientSequence(), offers.buffer().getLong(offers.offset()));
+      taken.add(offers.clientSequence());
+      clientSequences.onTaken(RecordKind.OPERATION, SESSION, offers.clientSequence());
     }
-    assertEquals(SESSION, sessionId);
-    assertEquals(Long.BYTES, length);
-    assertEquals(clientSequence, buffer.getLong(offset));
-    taken.add(clientSequence);
-    return true;
   }
 
   private static List<Long> numbers(long first, long last) {

@@ -1,0 +1,93 @@
+package io.hotpair.engine.kernel.node.ring;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.journal.record.RunCursor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Tests T4: a run shares one slot, but every bound counts its operations. */
+class RunsInTheRingTest {
+  private static final int SIZE = 64;
+  private static final long SESSION = 7;
+
+  private final OperationRing ring = new OperationRing(SIZE, 1024);
+  private final SlotPublisher publisher = new SlotPublisher(ring);
+
+  @Test
+  void shouldCountOperationsAgainstTheRingAndSplitARunThere() {
+    long free = ring.freeForClients();
+    Offers offers = ClientBatch.of(SESSION, 1, SIZE);
+
+    assertTrue(publisher.operations(offers, Integer.MAX_VALUE));
+
+    assertSame(ring.slot(0), ring.slot(free - 1));
+    assertEquals(free, ring.slot(0).count());
+    assertEquals(free + 1, offers.clientSequence());
+    assertFalse(publisher.operations(offers, Integer.MAX_VALUE));
+  }
+
+  @Test
+  void shouldGiveALongOperationASlotOfItsOwn() {
+    Offers offers = ClientBatch.ofLengths(SESSION, 1, 0, 253, 254, 8, 8);
+    List<Integer> counts = new ArrayList<>();
+    while (!offers.isEmpty()) {
+      publisher.operations(offers, Integer.MAX_VALUE);
+      counts.add(ring.slot(ring.lastPublished()).count());
+    }
+    assertEquals(List.of(2, 1, 2), counts);
+  }
+
+  @Test
+  void shouldFindEachOperationOfARunThatAwaitsItsAnswer() {
+    WaitingRequests waiting = new WaitingRequests(ring);
+    publisher.operations(ClientBatch.of(SESSION, 1, 9), Integer.MAX_VALUE);
+    ring.applied().set(1);
+    ring.slot(0).keepOnly(5);
+
+    assertEquals(
+        List.of(3L, 4L, 5L),
+        LongStream.rangeClosed(1, 10)
+            .filter(it -> waiting.hasOperation(SESSION, it))
+            .boxed()
+            .toList());
+  }
+
+  /** The ring stays full, so each freed position is written again at once. */
+  @Test
+  void shouldKeepEveryOperationUntilItsOwnPositionIsFreed() {
+    SplittableRandom random = new SplittableRandom(1);
+    int[] sizes = {0, 8, 63, 64, 253, 253, 253, 253, 253, 253, 253, 253, 253, 253, 300};
+    int[] lengths = random.ints(20_000, 0, sizes.length).map(at -> sizes[at]).toArray();
+    Offers offers = ClientBatch.ofLengths(SESSION, 0, lengths);
+    RunCursor record = new RunCursor();
+    long position = 0;
+    while (position < lengths.length) {
+      while (!offers.isEmpty()
+          && ring.freeForRecords() > 0
+          && publisher.operations(offers, Integer.MAX_VALUE)) {
+        assertEquals(offers.clientSequence() - 1, ring.lastPublished());
+      }
+      while (ring.lastPublished() >= position) {
+        RingSlot slot = ring.slot(position);
+        assertTrue(slot.indexOf(position) == 0 ? !record.wrap(slot, 0).isAtEnd() : record.next());
+        byte[] bytes = new byte[record.payloadLength()];
+        record.buffer().getBytes(record.payloadOffset(), bytes);
+        assertEquals(position, record.clientSequence());
+        assertArrayEquals(ClientBatch.payload(position, lengths[(int) position]), bytes);
+        ring.replicated().set(position);
+        ring.applied().set(position++);
+        if (random.nextInt(20) == 0) {
+          break;
+        }
+      }
+    }
+  }
+}
