@@ -13,9 +13,6 @@ public final class OutputRecord {
   /** The offset of an output's payload in its encoded record. */
   public static final int PAYLOAD_OFFSET = RecordLayout.PAYLOAD_OFFSET + OutputEncoder.BLOCK_LENGTH;
 
-  /** The number of values that {@link #saveFields} writes. */
-  public static final int FIELDS = 9;
-
   private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
   long stream;
@@ -62,35 +59,6 @@ public final class OutputRecord {
     this.offset = offset;
     this.length = length;
     return this;
-  }
-
-  public void saveFields(long[] to, int at) {
-    to[at] = stream;
-    to[at + 1] = number;
-    to[at + 2] = position;
-    to[at + 3] = epoch;
-    to[at + 4] = timestampNs;
-    to[at + 5] = madeBy;
-    to[at + 6] = previousEpoch;
-    to[at + 7] = previous;
-    to[at + 8] = mark;
-  }
-
-  public OutputRecord loadFields(long[] from, int at) {
-    stream = from[at];
-    number = from[at + 1];
-    position = from[at + 2];
-    epoch = from[at + 3];
-    timestampNs = from[at + 4];
-    madeBy = from[at + 5];
-    previousEpoch = from[at + 6];
-    previous = from[at + 7];
-    mark = from[at + 8];
-    return this;
-  }
-
-  public void savePayload(byte[] to, int at) {
-    System.arraycopy(bytes, offset, to, at, length);
   }
 
   /** Decodes an intact record of the output log. */

@@ -1,8 +1,10 @@
 package io.hotpair.engine.kernel.outputs;
 
 import io.hotpair.engine.kernel.state.AnswerChannel;
+import io.hotpair.journal.record.OutputPackReader;
 import io.hotpair.journal.record.OutputPackWriter;
 import io.hotpair.journal.record.OutputRecord;
+import io.hotpair.journal.record.PackLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.DirectBuffer;
@@ -20,13 +22,13 @@ final class Feed {
    * A pack of this length fills one datagram at the default MTU, with a signature. It grows if the
    * MTU is larger.
    */
-  private static final int FIRST_PACK_LENGTH = 1303;
+  static final int FIRST_PACK_LENGTH = 1303;
 
   private final FollowRequest request;
   private final long streamId;
   private final AnswerChannel channel;
 
-  /** The outputs that wait for {@link #flush}. */
+  /** The outputs that wait for {@link #flush}. No other feed needs the same pack. */
   private final OutputPackWriter pack = new OutputPackWriter(FIRST_PACK_LENGTH);
 
   private OutputSender.Clients shared = OutputSender.Clients.NONE;
@@ -34,7 +36,6 @@ final class Feed {
   private long lastOnOwnChannel;
   private long next;
   private long epoch;
-  private long position;
   private AnswerChannel.Status stopped;
   private long stoppedNumber;
   private long stoppedEpoch;
@@ -100,15 +101,6 @@ final class Feed {
     return epoch;
   }
 
-  /** Returns the log position up to which the subscriber needs no more outputs. */
-  long position() {
-    return position;
-  }
-
-  void position(long value) {
-    position = value;
-  }
-
   /**
    * Sends an output, unless it is for another stream or was already sent. Returns false on back
    * pressure, in which case the caller must retry. The output may wait in a pack until {@link
@@ -138,6 +130,41 @@ final class Feed {
     next = output.number() + 1;
     epoch = output.epoch();
     return true;
+  }
+
+  /**
+   * Sends a shared pack, which must have the next output. Returns false on back pressure, in which
+   * case the caller must retry.
+   */
+  boolean send(PackSlab slab, long address, OutputPackReader reader) {
+    DirectBuffer bytes = slab.buffer();
+    int offset = slab.offset(address);
+    int length = slab.length(address);
+    // The subscriber would compare earlier outputs with its own, which may be another history's.
+    boolean isBegun = slab.firstNumber(address) < next;
+    // A faster subscriber makes short packs. With their headers, a slow one would never catch up.
+    boolean isBehind = hasUnsent() || slab.next(address) != PackSlab.NONE;
+    boolean isPack = PackLayout.isPack(bytes, offset, length);
+    if (isBegun || (isBehind && isPack && length < FIRST_PACK_LENGTH / 2)) {
+      reader.load(bytes, offset, length);
+      while (reader.next()) {
+        if (!send(reader.output())) {
+          return false;
+        }
+      }
+      return true;
+    }
+    var status = isPack ? AnswerChannel.Status.OUTPUT_PACK : AnswerChannel.Status.OUTPUT;
+    if (!flush() || !sendOutputs(status, slab.lastNumber(address), bytes, offset, length)) {
+      return false;
+    }
+    next = slab.lastNumber(address) + 1;
+    epoch = slab.lastEpoch(address);
+    return true;
+  }
+
+  int datagramPayloadLength() {
+    return channel.datagramPayloadLength();
   }
 
   /** Sends the outputs that wait in a pack. Returns false on back pressure. */

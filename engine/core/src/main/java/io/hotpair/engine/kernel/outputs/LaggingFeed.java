@@ -20,6 +20,9 @@ final class LaggingFeed {
    */
   private static final int MAX_SKIPPED = 64 * OutputStreams.MARK_INTERVAL;
 
+  /** The {@link PackSlab} is likely to have this many of the latest outputs. */
+  static final int NEAR_END = 512;
+
   private static final String CAUSES =
       "after a restore, a forced promotion or a power failure of all hosts";
 
@@ -29,7 +32,6 @@ final class LaggingFeed {
   private final long lastEpoch;
   private final long lastPosition;
   private final int rules;
-  private final long end;
   private final long epoch;
   private final boolean isDiverged;
   private final OutputRecord spare = new OutputRecord();
@@ -48,6 +50,9 @@ final class LaggingFeed {
   private State state = State.NEW;
   private boolean isRecordWaiting;
   private boolean isStatusDue;
+
+  /** The log position up to which a sequential read has served the subscriber. */
+  private long position;
 
   // The furthest output of the stream that a sequential read has passed. The number is 0 before
   // that.
@@ -80,11 +85,14 @@ final class LaggingFeed {
     rules = last.rules();
     this.epoch = epoch;
     this.isDiverged = isDiverged;
-    end = log.end();
   }
 
   Feed feed() {
     return feed;
+  }
+
+  long position() {
+    return position;
   }
 
   /**
@@ -149,7 +157,7 @@ final class LaggingFeed {
       few.addLong(0); // marks the list as incomplete
       return State.SEARCHING;
     }
-    feed.position(passedPosition);
+    position = passedPosition;
     return State.SENDING;
   }
 
@@ -178,7 +186,6 @@ final class LaggingFeed {
    */
   private void checkEnd() {
     if (!isDiverged) {
-      feed.position(end);
       return;
     }
     boolean isBeyond = feed.next() - 1 > lastNumber;
@@ -255,7 +262,7 @@ final class LaggingFeed {
     few.addLong(wanted);
     if (few.getLong(0) == 0 || few.size() > MAX_FEW) {
       few.clear();
-      feed.position(wanted - 1);
+      position = wanted - 1;
       cursor.seek(wanted);
     }
     return State.SENDING;
@@ -286,10 +293,10 @@ final class LaggingFeed {
     }
   }
 
-  private void read(long position) {
-    cursor.seek(position);
+  private void read(long at) {
+    cursor.seek(at);
     if (!cursor.next()) {
-      throw new JournalException("output " + position + " was just truncated");
+      throw new JournalException("output " + at + " was just truncated");
     }
     output = cursor.output(spare);
   }
@@ -302,7 +309,6 @@ final class LaggingFeed {
       }
       few.removeAt(few.size() - 1);
     }
-    feed.position(end);
     return true;
   }
 
@@ -310,7 +316,7 @@ final class LaggingFeed {
     for (int count = 0; count < LIMIT; count++) {
       if (!isRecordWaiting) {
         // Serve only outputs that the node has reproduced since its start.
-        if (feed.position() >= log.end() || !cursor.next()) {
+        if (position >= log.end() || !cursor.next()) {
           return true;
         }
         output = cursor.output(spare);
@@ -320,14 +326,14 @@ final class LaggingFeed {
         return false;
       }
       isRecordWaiting = false;
-      feed.position(output.position());
+      position = output.position();
       if (output.stream() == feed.streamId() && output.number() > passedNumber) {
         passedNumber = output.number();
         passedEpoch = output.epoch();
         passedPosition = output.position();
       }
     }
-    return log.end() - feed.position() < RecentOutputs.CAPACITY / 32;
+    return log.end() - position < NEAR_END;
   }
 
   void close() {

@@ -62,10 +62,10 @@ public final class LaggingFeeds {
     for (Iterator<LaggingFeed> each = feeds.iterator(); each.hasNext(); ) {
       LaggingFeed late = each.next();
       long before = late.feed().next();
-      long positionBefore = late.feed().position();
+      long positionBefore = late.position();
       boolean isOver = isOver(late);
       // Reading past other streams' outputs is progress, too. A sleep would let the log run away.
-      count += late.feed().position() == positionBefore && (isOver || !late.isSearching()) ? 0 : 1;
+      count += late.position() == positionBefore && (isOver || !late.isSearching()) ? 0 : 1;
       count += (int) Math.min(Math.max(0, late.feed().next() - before), Short.MAX_VALUE);
       if (isOver) {
         each.remove();

@@ -4,6 +4,7 @@ import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.outputs.Subscriber.State;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.OutputStreams;
+import io.hotpair.journal.record.OutputPackReader;
 import io.hotpair.journal.record.OutputRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,7 @@ public final class OutputSender {
   private static final long STATUS_SHARE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /**
-   * The maximum number of outputs examined per duty cycle, for all subscribers together. The apply
+   * The maximum number of outputs sent per duty cycle, for all subscribers together. The apply
    * thread may also be the thread that sends heartbeats. Without a limit, a burst of outputs to a
    * thousand subscribers could delay a heartbeat beyond the failure-detection timeout.
    */
@@ -70,7 +71,7 @@ public final class OutputSender {
   private final Long2ObjectHashMap<Subscriber> byId = new Long2ObjectHashMap<>();
   private final LongFunction<String> streamNames = this::streamNameOf;
   private final SubscriberQueue queue = new SubscriberQueue();
-  private final RecentOutputs recent = new RecentOutputs();
+  private final OutputPackReader reader = new OutputPackReader();
   private final AtomicLong said = new AtomicLong();
 
   /**
@@ -118,6 +119,7 @@ public final class OutputSender {
   public void onStateReplaced() {
     if (streams != null) {
       log.start(streams.position());
+      queue.onStateReplaced();
       said.lazySet(streams.position());
       // Feeds that the background thread owns are returned when it finds that the log has changed.
       subscribers.stream().filter(subscriber -> !subscriber.isLagging()).forEach(this::begin);
@@ -144,10 +146,7 @@ public final class OutputSender {
   /** Handles an output that the service has published. */
   public void onOutput(OutputRecord output) {
     log.append(output);
-    if (following > 0) {
-      recent.put(output);
-      queue.onOutput(output.stream(), output.position());
-    }
+    queue.onOutput(output);
   }
 
   /** Returns whether all published outputs are in the log. */
@@ -197,7 +196,7 @@ public final class OutputSender {
 
   /**
    * Sends a subscriber its new outputs, until there is back pressure. Returns the number of outputs
-   * that were examined.
+   * that were sent.
    */
   private int send(Subscriber subscriber) {
     assert isFlushed() : "an output is logged before it is sent (O4)";
@@ -205,26 +204,24 @@ public final class OutputSender {
     Feed feed = subscriber.feed;
     feed.share(clients, subscriber.latest.number());
     long last = streams.lastNumber(feed.streamId());
-    int count = 0;
-    for (long position = feed.position() + 1;
-        position <= streams.position() && feed.next() <= last;
-        position++) {
-      OutputRecord output = recent.get(position);
-      if (output == null) {
+    long first = feed.next();
+    subscriber.packs.growTo(feed.datagramPayloadLength());
+    while (feed.next() <= last) {
+      subscriber.pack = subscriber.packs.find(feed.next(), subscriber.pack);
+      if (subscriber.pack == PackSlab.NONE) {
+        int count = (int) (feed.next() - first);
         feed.flush();
         handOver(subscriber);
         return count + 1;
       }
-      if (!feed.send(output)) {
-        return count;
+      if (!feed.send(queue.slab, subscriber.pack, reader)) {
+        return (int) (feed.next() - first);
       }
-      feed.position(position);
-      count++;
     }
     if (feed.flush()) {
       queue.move(subscriber, State.CAUGHT_UP);
     }
-    return count;
+    return (int) (feed.next() - first);
   }
 
   private void handOver(Subscriber subscriber) {
@@ -281,8 +278,8 @@ public final class OutputSender {
       nextStatusNs = nowNs;
     }
     AnswerChannel channel = opener.open(request.responseStreamId(), request.responseChannel());
-    Subscriber subscriber =
-        new Subscriber(new Feed(request, streamOf(request), channel), this::send, nowNs);
+    Feed feed = new Feed(request, streamOf(request), channel);
+    Subscriber subscriber = new Subscriber(feed, queue.join(feed.streamId()), this::send, nowNs);
     subscriber.refusal =
         noRoom == null ? OutputStreams.whyMissing(streams, request.streamName()) : noRoom;
     claim(subscriber);

@@ -16,7 +16,7 @@ final class Subscriber extends SendQueue.Sender {
   enum State {
     /** The apply thread has outputs to send, unless the feed is stopped. */
     SENDING,
-    /** All outputs have been sent. The feed's position lags until the stream's next output. */
+    /** All outputs have been sent. */
     CAUGHT_UP,
     /** The thread of {@link LaggingFeeds} owns the feed. */
     LAGGING,
@@ -33,6 +33,11 @@ final class Subscriber extends SendQueue.Sender {
   }
 
   final AheadCheck ahead = new AheadCheck();
+  final StreamPacks packs;
+
+  /** The pack that the feed has sent or tried last. */
+  long pack = PackSlab.NONE;
+
   State state = State.SENDING;
   Feed feed;
   FollowRequest latest;
@@ -49,7 +54,8 @@ final class Subscriber extends SendQueue.Sender {
   /** Whether the stream, which busy subscribers may share, has refused the last report. */
   private boolean isStatusDue;
 
-  Subscriber(Feed feed, ToIntFunction<Subscriber> send, long nowNs) {
+  Subscriber(Feed feed, StreamPacks packs, ToIntFunction<Subscriber> send, long nowNs) {
+    this.packs = packs;
     this.feed = feed;
     this.send = send;
     latest = feed.request();

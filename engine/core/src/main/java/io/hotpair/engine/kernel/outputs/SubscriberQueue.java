@@ -2,56 +2,60 @@ package io.hotpair.engine.kernel.outputs;
 
 import io.hotpair.engine.kernel.outputs.Subscriber.State;
 import io.hotpair.engine.kernel.state.SendQueue;
-import java.util.ArrayList;
-import java.util.List;
+import io.hotpair.journal.record.OutputRecord;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Makes the subscribers' state transitions, and gives a turn only to those that have outputs to
- * send. A subscriber of a quiet stream therefore costs a duty cycle nothing (G3). Used on the apply
- * thread.
+ * send. A subscriber of a quiet stream therefore costs a duty cycle nothing (G3), and an output
+ * without a subscriber costs one lookup. Used on the apply thread.
  */
 @NullMarked
 final class SubscriberQueue {
+  final PackSlab slab = new PackSlab();
   private final SendQueue sending = new SendQueue();
-  private final Long2ObjectHashMap<List<Subscriber>> caughtUpByStream = new Long2ObjectHashMap<>();
+  private final Long2ObjectHashMap<StreamPacks> byStream = new Long2ObjectHashMap<>();
+
+  /** Returns a stream's packs for a new subscriber, which holds them until it is removed. */
+  StreamPacks join(long streamId) {
+    StreamPacks packs = byStream.computeIfAbsent(streamId, id -> new StreamPacks(slab));
+    packs.subscribers++;
+    return packs;
+  }
 
   void move(Subscriber subscriber, State to) {
     assert subscriber.state.mayBecome(to)
         : "a feed cannot go from " + subscriber.state + " to " + to;
     subscriber.state = to;
-    long streamId = subscriber.feed.streamId();
+    StreamPacks packs = subscriber.packs;
     switch (to) {
       case SENDING -> sending.add(subscriber);
-      case CAUGHT_UP ->
-          caughtUpByStream.computeIfAbsent(streamId, id -> new ArrayList<>()).add(subscriber);
-      case LAGGING, REMOVED -> unlist(subscriber, streamId);
+      case CAUGHT_UP -> packs.caughtUp.add(subscriber);
+      case LAGGING, REMOVED -> packs.caughtUp.remove(subscriber);
+    }
+    if (to == State.REMOVED && --packs.subscribers == 0) {
+      byStream.remove(subscriber.feed.streamId());
     }
   }
 
-  private void unlist(Subscriber subscriber, long streamId) {
-    List<Subscriber> caughtUp = caughtUpByStream.get(streamId);
-    if (caughtUp != null) {
-      caughtUp.remove(subscriber);
-      if (caughtUp.isEmpty()) {
-        caughtUpByStream.remove(streamId);
-      }
-    }
-  }
-
-  /** Wakes a stream's subscribers for the output at the given log position. */
-  void onOutput(long streamId, long position) {
-    List<Subscriber> caughtUp = caughtUpByStream.get(streamId);
-    if (caughtUp == null) {
+  /** Packs an output for its stream's subscribers, and wakes them. */
+  void onOutput(OutputRecord output) {
+    StreamPacks packs = byStream.get(output.stream());
+    if (packs == null) {
       return;
     }
-    for (int i = 0; i < caughtUp.size(); i++) {
-      Subscriber subscriber = caughtUp.get(i);
-      subscriber.feed.position(Math.max(subscriber.feed.position(), position - 1));
-      move(subscriber, State.SENDING);
+    packs.add(output);
+    for (int i = 0; i < packs.caughtUp.size(); i++) {
+      move(packs.caughtUp.get(i), State.SENDING);
     }
-    caughtUp.clear(); // the list stays, so that the steady state allocates nothing
+    packs.caughtUp.clear();
+  }
+
+  /** Drops all packs, because a snapshot has replaced the state. */
+  void onStateReplaced() {
+    slab.clear();
+    byStream.values().forEach(StreamPacks::clear);
   }
 
   /** Has a subscriber's report retried in every duty cycle, if the stream has refused it. */
@@ -61,7 +65,7 @@ final class SubscriberQueue {
     }
   }
 
-  /** Lets the subscribers send, until they have examined about {@code limit} outputs. */
+  /** Lets the subscribers send, until they have sent about {@code limit} outputs. */
   void poll(int limit) {
     sending.poll(limit);
   }

@@ -176,7 +176,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
   void shouldSendAllFromTheFirstOn() {
     Feed feed = follow(STREAM, 0, 0);
     assertSent(1, feed.next() - 1);
-    assertTrue(COUNT - feed.position() < RecentOutputs.CAPACITY);
+    assertTrue(streams.lastNumber(STREAM) - feed.next() < LaggingFeed.NEAR_END);
   }
 
   @Test
@@ -200,7 +200,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
   void shouldSelectTheFewOutputsOfAnOwner() {
     Feed feed = follow(OWNER, 40, 5);
     assertSent(41, 50);
-    assertEquals(COUNT, feed.position());
+    assertEquals(51, feed.next());
   }
 
   @Test

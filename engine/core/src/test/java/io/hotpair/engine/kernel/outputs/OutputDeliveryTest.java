@@ -64,7 +64,6 @@ class OutputDeliveryTest implements OutputMerge.Taker {
         return isFull ? Result.BACK_PRESSURED : Result.SENT;
       }
       if (status == Status.OUTPUT) {
-
         inbox.onRecord(nodeId, data, at, length, nowNs);
       } else if (status == Status.OUTPUT_PACK) {
         packs++;
@@ -233,7 +232,7 @@ class OutputDeliveryTest implements OutputMerge.Taker {
       first.publish(3, length);
       first.poll();
     }
-    first.publish(2 * RecentOutputs.CAPACITY, Long.BYTES);
+    first.publish(2 * PackSlab.CAPACITY / 256, 256);
     for (int i = 0; i < 200; i++) {
       first.own.isFull = i % 3 == 0;
       first.poll();

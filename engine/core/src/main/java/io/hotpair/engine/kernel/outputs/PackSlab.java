@@ -1,0 +1,111 @@
+package io.hotpair.engine.kernel.outputs;
+
+import org.agrona.BitUtil;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * One circular buffer for the finished packs of all subscribed streams. A new pack replaces the
+ * oldest ones, so the memory does not depend on the number of streams. A pack is known by its
+ * address, which only grows, and links to its stream's packs before and after it. Used on the apply
+ * thread.
+ */
+@NullMarked
+final class PackSlab {
+  /** The address of no pack. */
+  static final long NONE = -1;
+
+  /** Holds the outputs of several session windows of orders, which can arrive in one burst. */
+  static final int CAPACITY = 2 << 20;
+
+  // The header of a pack.
+  private static final int PREVIOUS = 0;
+  private static final int NEXT = 8;
+  private static final int FIRST_NUMBER = 16;
+  private static final int LAST_NUMBER = 24;
+  private static final int LAST_EPOCH = 32;
+  private static final int LENGTH = 40;
+  private static final int HEADER_LENGTH = 48;
+
+  /** Empty until a subscribed stream has an output. */
+  private final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
+
+  private long oldest;
+  private long end;
+
+  /** Stores a stream's outputs as a pack, or one output as a record, and returns the address. */
+  long add(
+      long previous,
+      long firstNumber,
+      long lastNumber,
+      long lastEpoch,
+      DirectBuffer pack,
+      int length) {
+    if (bytes.capacity() == 0) {
+      bytes.wrap(new byte[CAPACITY]);
+    }
+    int size = BitUtil.align(HEADER_LENGTH + length, Long.BYTES);
+    int rest = CAPACITY - indexOf(end);
+    long address = size <= rest ? end : end + rest;
+    end = address + size;
+    oldest = Math.max(oldest, end - CAPACITY);
+    int index = indexOf(address);
+    bytes.putLong(index + PREVIOUS, previous);
+    bytes.putLong(index + NEXT, NONE);
+    bytes.putLong(index + FIRST_NUMBER, firstNumber);
+    bytes.putLong(index + LAST_NUMBER, lastNumber);
+    bytes.putLong(index + LAST_EPOCH, lastEpoch);
+    bytes.putInt(index + LENGTH, length);
+    bytes.putBytes(index + HEADER_LENGTH, pack, 0, length);
+    if (has(previous)) {
+      bytes.putLong(indexOf(previous) + NEXT, address);
+    }
+    return address;
+  }
+
+  private static int indexOf(long address) {
+    return (int) address & (CAPACITY - 1);
+  }
+
+  /** Returns whether a pack is still here. The other accessors need such a pack. */
+  boolean has(long address) {
+    return address >= oldest;
+  }
+
+  void clear() {
+    oldest = end;
+  }
+
+  long previous(long address) {
+    return bytes.getLong(indexOf(address) + PREVIOUS);
+  }
+
+  long next(long address) {
+    return bytes.getLong(indexOf(address) + NEXT);
+  }
+
+  long firstNumber(long address) {
+    return bytes.getLong(indexOf(address) + FIRST_NUMBER);
+  }
+
+  long lastNumber(long address) {
+    return bytes.getLong(indexOf(address) + LAST_NUMBER);
+  }
+
+  long lastEpoch(long address) {
+    return bytes.getLong(indexOf(address) + LAST_EPOCH);
+  }
+
+  DirectBuffer buffer() {
+    return bytes;
+  }
+
+  int offset(long address) {
+    return indexOf(address) + HEADER_LENGTH;
+  }
+
+  int length(long address) {
+    return bytes.getInt(indexOf(address) + LENGTH);
+  }
+}
