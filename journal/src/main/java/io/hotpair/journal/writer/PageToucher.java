@@ -121,8 +121,10 @@ public final class PageToucher implements Agent {
     long ahead = Math.max(MIN_AHEAD_BYTES, Math.min(MAX_AHEAD_BYTES, wanted));
     long forced = appender.forcedPosition();
     if (forced == 0 || position - forced > ZEROED_BYTES) {
-      // Pre-fault the same pages repeatedly, because writeback write-protects them again.
-      populate(position, address, position, ahead, ahead >= BULK_BYTES);
+      // Pre-fault the same pages repeatedly, because writeback write-protects them again. In bulk,
+      // that would cost more than the few faults on large folios.
+      boolean isFast = ahead >= BULK_BYTES;
+      populate(position, address, isFast ? Math.max(position, readyTo) : position, ahead, isFast);
     } else {
       long zeroed = Math.max(ZEROED_BYTES, ahead);
       if (readyTo - position < zeroed / 2) {

@@ -20,6 +20,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class Outbox {
   private static final int SEND_AGAIN_LIMIT = 256;
 
+  /** A session that has needed one in this many slots keeps them all, in the order of their use. */
+  private static final int BUSY_FRACTION = 8;
+
   private final Entry[] entries;
   private final Deque<Entry> spare = new ArrayDeque<>();
   private final RetransmitPolicy policy;
@@ -29,6 +32,7 @@ final class Outbox {
   private final SessionListener listener;
   private final AnswerBuffers buffers = new AnswerBuffers();
   private long sentAgain;
+  private int entryCount;
 
   /**
    * The client sequence of the oldest unanswered operation. It equals {@link #next} if all are
@@ -80,6 +84,7 @@ final class Outbox {
   }
 
   private Entry newEntry() {
+    entryCount++;
     Entry entry = new Entry();
     entry.operation = buffers.exchange(null, 0);
     return entry;
@@ -197,8 +202,10 @@ final class Outbox {
     limit.onAnswered(done.position, done.length);
     done.operation = buffers.exchange(done.operation, 0);
     done.isAnswered = false;
-    entries[(int) clientSequence & (entries.length - 1)] = null;
-    spare.push(done);
+    if (entryCount < entries.length / BUSY_FRACTION) {
+      entries[(int) clientSequence & (entries.length - 1)] = null;
+      spare.push(done);
+    }
     if (isRefused) {
       String reason = buffer.getStringWithoutLengthUtf8(offset, length);
       listener.onNoAnswer(clientSequence, sequence, nodeId, reason);

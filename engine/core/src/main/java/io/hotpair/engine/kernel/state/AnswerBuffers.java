@@ -40,9 +40,14 @@ public final class AnswerBuffers {
    *     returned to the pool otherwise.
    */
   public UnsafeBuffer exchange(UnsafeBuffer held, int length) {
+    boolean isSmallEnough = held != null && held.capacity() <= SMALL;
+    return isSmallEnough && length <= held.capacity() ? held : replace(held, length);
+  }
+
+  private UnsafeBuffer replace(UnsafeBuffer held, int length) {
     int needed = BitUtil.findNextPositivePowerOfTwo(Math.max(SMALLEST, length));
     if (held != null) {
-      if (held.capacity() >= needed && held.capacity() <= Math.max(SMALL, needed)) {
+      if (held.capacity() == needed) {
         return held;
       }
       release(held);

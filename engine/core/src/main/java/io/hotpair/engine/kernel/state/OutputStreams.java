@@ -2,8 +2,10 @@ package io.hotpair.engine.kernel.state;
 
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.journal.record.OutputRecord;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,7 @@ public final class OutputStreams implements Outputs {
   private static final int EPOCH = 1;
   private static final int POSITION = 2;
   private static final int MARK = 3;
+  private static final int COLUMNS = 4;
 
   /** A stream's last output, and the position of its last mark. */
   record Stream(long number, long epoch, long position, long mark) {}
@@ -37,7 +40,12 @@ public final class OutputStreams implements Outputs {
   private final AnswerOutput output;
   private final OutputDigest digest;
   private final HostFailure failure;
-  private final LongTable streams = new LongTable(MARK + 1);
+  private final LongTable owners = new LongTable(COLUMNS);
+
+  /** The rows of the declared public streams, which have most outputs. */
+  private final long[][] publicRows;
+
+  private final long[] ownerRow = new long[COLUMNS];
   private final ServiceBuffer payload = ServiceBuffer.forOutputs();
   private final byte[] bytes = payload.content().byteArray();
   private final OutputRecord record = new OutputRecord();
@@ -52,6 +60,7 @@ public final class OutputStreams implements Outputs {
     this.output = output;
     this.digest = digest;
     this.names = List.of(names);
+    publicRows = new long[names.length][COLUMNS];
     for (String name : names) {
       if (!NAME.matcher(name).matches()
           || this.names.indexOf(name) != this.names.lastIndexOf(name)) {
@@ -130,31 +139,46 @@ public final class OutputStreams implements Outputs {
   }
 
   private long add(long streamId, int length) {
-    int row = rowOf(streamId);
-    position++;
-    long number = streams.get(row, NUMBER) + 1;
-    long mark = streams.get(row, MARK);
+    long[] row = rowOf(streamId);
     record
-        .at(streamId, number, position)
+        .at(streamId, ++row[NUMBER], ++position)
         .causedBy(epoch, madeBy, timestampNs)
-        .after(streams.get(row, EPOCH), streams.get(row, POSITION), mark)
+        .after(row[EPOCH], row[POSITION], row[MARK])
         .payload(bytes, 0, length);
-    put(row, number, epoch, position, number % MARK_INTERVAL == 0 ? position : mark);
+    row[EPOCH] = epoch;
+    row[POSITION] = position;
+    row[MARK] = row[NUMBER] % MARK_INTERVAL == 0 ? position : row[MARK];
+    store(streamId, row);
     digest.add(record);
     output.onOutput(record);
-    return number;
+    return record.number();
   }
 
-  private int rowOf(long streamId) {
-    int row = streams.find(streamId);
-    return row == LongTable.NONE ? streams.add(streamId) : row;
+  /** A snapshot may have streams that the service no longer declares. They stay with the owners. */
+  private boolean isDeclared(long streamId) {
+    return streamId < 0 && ~streamId < publicRows.length;
   }
 
-  private void put(int row, long number, long outputEpoch, long outputPosition, long mark) {
-    streams.set(row, NUMBER, number);
-    streams.set(row, EPOCH, outputEpoch);
-    streams.set(row, POSITION, outputPosition);
-    streams.set(row, MARK, mark);
+  /** Returns a stream's row, which is valid until the next call. Changes need {@link #store}. */
+  private long[] rowOf(long streamId) {
+    if (isDeclared(streamId)) {
+      return publicRows[(int) ~streamId];
+    }
+    int row = owners.find(streamId);
+    for (int column = 0; column < COLUMNS; column++) {
+      ownerRow[column] = owners.get(row, column);
+    }
+    return ownerRow;
+  }
+
+  private void store(long streamId, long[] values) {
+    if (!isDeclared(streamId)) {
+      int row = owners.find(streamId);
+      row = row == LongTable.NONE ? owners.add(streamId) : row;
+      for (int column = 0; column < COLUMNS; column++) {
+        owners.set(row, column, values[column]);
+      }
+    }
   }
 
   /** Returns the id of a public stream, which is negative, or 0 if there is no such stream. */
@@ -197,41 +221,46 @@ public final class OutputStreams implements Outputs {
 
   /** Returns the epoch of a stream's last output, or 0 if there is none. */
   public long lastEpoch(long streamId) {
-    return streams.get(streams.find(streamId), EPOCH);
+    return rowOf(streamId)[EPOCH];
   }
 
   /** Returns the number of a stream's last output, or 0 if there is none. */
   public long lastNumber(long streamId) {
-    return streams.get(streams.find(streamId), NUMBER);
+    return rowOf(streamId)[NUMBER];
   }
 
   /** Returns the log position of a stream's last output, or 0 if there is none. */
   public long lastPosition(long streamId) {
-    return streams.get(streams.find(streamId), POSITION);
+    return rowOf(streamId)[POSITION];
   }
 
   /** Returns the ids of the streams that have outputs, in ascending order. */
   long[] idsSorted() {
-    return streams.sortedKeys();
+    LongStream declared = LongStream.range(-publicRows.length, 0).filter(id -> lastNumber(id) > 0);
+    return LongStream.concat(declared, LongStream.of(owners.sortedKeys())).sorted().toArray();
   }
 
   Stream stream(long streamId) {
-    int row = streams.find(streamId);
-    return new Stream(
-        streams.get(row, NUMBER),
-        streams.get(row, EPOCH),
-        streams.get(row, POSITION),
-        streams.get(row, MARK));
+    long[] row = rowOf(streamId);
+    return new Stream(row[NUMBER], row[EPOCH], row[POSITION], row[MARK]);
   }
 
   void clear() {
-    streams.clear();
+    owners.clear();
+    for (long[] row : publicRows) {
+      Arrays.fill(row, 0);
+    }
     position = 0;
   }
 
   /** Restores a stream from a snapshot. */
   void restore(long streamId, Stream stream) {
-    put(rowOf(streamId), stream.number(), stream.epoch(), stream.position(), stream.mark());
+    long[] row = rowOf(streamId);
+    row[NUMBER] = stream.number();
+    row[EPOCH] = stream.epoch();
+    row[POSITION] = stream.position();
+    row[MARK] = stream.mark();
+    store(streamId, row);
     position = Math.max(position, stream.position());
   }
 }

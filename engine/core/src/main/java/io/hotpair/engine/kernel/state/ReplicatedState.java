@@ -46,6 +46,9 @@ public final class ReplicatedState implements ServiceContext {
   private volatile RuleVersions rules = RuleVersions.FIRST;
   private long ignored;
 
+  /** The session of the last operation, or null. The next operation is usually its, too. */
+  private Session lastSender;
+
   /**
    * Creates an empty state and starts the service.
    *
@@ -162,7 +165,10 @@ public final class ReplicatedState implements ServiceContext {
 
   /** Returns the operation's session, or null if the operation must not be applied. */
   private Session toApply(Operation operation) {
-    Session session = sessions.get(operation.sessionId());
+    if (lastSender == null || lastSender.id() != operation.sessionId()) {
+      lastSender = sessions.get(operation.sessionId());
+    }
+    Session session = lastSender;
     if (session == null) {
       ignored++;
     } else if (isRejected(session, operation.clientSequence())) {
@@ -204,6 +210,9 @@ public final class ReplicatedState implements ServiceContext {
     if (session.cachesReplies()) {
       replies.put(session.replies(), clientSequence, sequence, bytes, length);
     }
+    // The checksum needs an array, which the cache has just made of a short answer.
+    boolean isCopied = session.cachesReplies() && length >= 0 && length <= ReplyCache.SHORT;
+    digest.add(sequence, isCopied ? session.replies().buffer(clientSequence) : bytes, length);
     if (session.checksums() != null && RulesFeature.SENDERS_ARE_KNOWN.isIn(rules)) {
       long ofOperation = checksum.of(operation.buffer(), operation.offset(), operation.length());
       session.checksums().add(clientSequence, ofOperation);
@@ -212,7 +221,6 @@ public final class ReplicatedState implements ServiceContext {
     if (session.isLink()) {
       session.linkEpoch(LinkSession.epochOf(operation));
     }
-    digest.add(sequence, bytes, length);
     output.onAnswer(session, clientSequence, sequence, bytes, Math.max(0, length));
   }
 
@@ -323,6 +331,7 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   private void onSessionClose(long sessionId, long timestampNs, CloseReason reason) {
+    lastSender = null;
     Session session = sessions.remove(sessionId);
     if (session != null) {
       closed.add(sessionId);
@@ -433,6 +442,7 @@ public final class ReplicatedState implements ServiceContext {
    *     unusable until another snapshot has been read.
    */
   public void readSnapshot(SnapshotInput snapshot) {
+    lastSender = null;
     sessions.clear();
     names.clear();
     replies.onCachesChanged();
@@ -518,7 +528,7 @@ public final class ReplicatedState implements ServiceContext {
 
   @Override
   public String link(long sessionId) {
-    Session session = sessions.get(sessionId);
+    Session session = LinkSession.isLink(sessionId) ? sessions.get(sessionId) : null;
     return session != null && session.isLink() ? session.responseChannel() : "";
   }
 

@@ -21,6 +21,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class ServiceBuffer extends AbstractMutableDirectBuffer {
   private static final int ANSWER_CAPACITY = 4096;
 
+  /** This much always counts as written, so that the usual write only compares its end. */
+  private static final int ALWAYS_RESET = 128;
+
   /** All allocated memory, which may exceed the capacity that the service sees. */
   private final UnsafeBuffer memory;
 
@@ -28,7 +31,7 @@ public final class ServiceBuffer extends AbstractMutableDirectBuffer {
   private final byte[] initial;
 
   private final Consumer<Throwable> onHostFailure;
-  private int writtenEnd;
+  private int writtenEnd = ALWAYS_RESET;
   private boolean isMemoryExposed;
 
   private ServiceBuffer(UnsafeBuffer memory, Consumer<Throwable> onHostFailure) {
@@ -66,13 +69,11 @@ public final class ServiceBuffer extends AbstractMutableDirectBuffer {
   /** Restores the initial content and capacity. */
   public void reset() {
     int end = isMemoryExposed ? capacity : writtenEnd;
-    if (end > 0) {
-      memory.putBytes(0, initial, 0, Math.min(end, initial.length));
-      if (end > initial.length) {
-        memory.setMemory(initial.length, end - initial.length, (byte) 0);
-      }
+    memory.putBytes(0, initial, 0, Math.min(end, initial.length));
+    if (end > initial.length) {
+      memory.setMemory(initial.length, end - initial.length, (byte) 0);
     }
-    writtenEnd = 0;
+    writtenEnd = ALWAYS_RESET;
     capacity = initial.length;
   }
 
@@ -96,6 +97,13 @@ public final class ServiceBuffer extends AbstractMutableDirectBuffer {
 
   @Override
   protected void ensureCapacity(int index, int length) {
+    int end = index + length;
+    if ((index | length | end | (writtenEnd - end)) < 0) {
+      onWriteBeyond(index, length);
+    }
+  }
+
+  private void onWriteBeyond(int index, int length) {
     int end = index + length;
     if ((index | length | end) < 0 || end > capacity) {
       grow(index, length);

@@ -1,6 +1,5 @@
 package io.hotpair.engine.internal.snapshot;
 
-
 import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.service.Operation;

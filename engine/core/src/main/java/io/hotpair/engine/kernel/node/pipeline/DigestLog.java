@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.node.pipeline;
 
 import java.util.concurrent.atomic.AtomicLongArray;
+import org.agrona.BitUtil;
 
 /**
  * Stores the most recent digests of this node's state for comparison with other nodes. Only the
@@ -26,7 +27,8 @@ public final class DigestLog {
   }
 
   boolean isDue(long sequence) {
-    return sequence % interval == 0;
+    // A 64-bit division for each record is slow, and the default interval needs none.
+    return (BitUtil.isPowerOfTwo(interval) ? sequence & (interval - 1) : sequence % interval) == 0;
   }
 
   private int indexOf(long sequence) {

@@ -40,6 +40,10 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   private final DelayedAnswers delayedAnswers;
   private OutputSender outputs;
   private boolean isActive;
+
+  /** The egress of the last answer, or null. The next answer is usually for it, too. */
+  private SessionEgress lastAnswered;
+
   private Iterable<Session> sessions;
 
   /**
@@ -137,7 +141,10 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
         client.onAnswer(clientSequence, sequence, buffer, length);
       }
     } else if (isAnswering()) {
-      SessionEgress egress = egresses.get(session.id());
+      if (lastAnswered == null || lastAnswered.session() != session) {
+        lastAnswered = egresses.get(session.id());
+      }
+      SessionEgress egress = lastAnswered;
       if (delayedAnswers.shouldDelay(egress)) {
         delayedAnswers.delay(egress, clientSequence);
       } else {
@@ -229,6 +236,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
     if (!session.isRemote()) {
       inProcess.onClosed(session.id());
     }
+    lastAnswered = null;
     SessionEgress egress = egresses.remove(session.id());
     if (egress != null) {
       egress.end();
@@ -383,6 +391,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   }
 
   public void close() {
+    lastAnswered = null;
     notifier.close();
     egresses.values().forEach(this::close);
     egresses.clear();
