@@ -73,7 +73,7 @@ public final class Bursts {
 
   /**
    * Sends the bursts, and returns how many. One whose socket is full waits for the next call, and
-   * keeps its place before later ones.
+   * is then tried before later ones.
    */
   public int send() {
     int sent = 0;

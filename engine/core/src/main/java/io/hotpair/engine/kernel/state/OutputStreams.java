@@ -154,7 +154,7 @@ public final class OutputStreams implements Outputs {
     return record.number();
   }
 
-  /** A snapshot may have streams that the service no longer declares. They stay with the owners. */
+  /** A snapshot may have undeclared public streams. Their rows are in the owners' table. */
   private boolean isDeclared(long streamId) {
     return streamId < 0 && ~streamId < publicRows.length;
   }

@@ -128,6 +128,7 @@ class StreamPacksTest {
     packs.clear();
     packs.add(output(-1, 9, 8));
 
+    assertEquals(PackSlab.NONE, packs.find(1, former));
     assertEquals(PackSlab.NONE, packs.find(2, former));
     assertEquals(List.of(9L), numbersIn(packs.find(9, former)));
   }

@@ -75,7 +75,7 @@ final class RecordFeed {
       if (!isNext(viewEpoch, batch, NOT_AN_EPOCH_START)) {
         continue;
       }
-      if (batch.sessionId() > 0) { // links and in-process clients are told of each record
+      if (batch.sessionId() > 0) { // links and in-process clients need a callback per record
         batch.extendToRun((int) ring.freeForRecords(), ring.maxLengthInRun());
       }
       if (!take(batch)) {
