@@ -19,8 +19,14 @@ final class Burst {
    */
   static final long GROWTH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** How long a stream has no bursts after it has lost one of the shortest. */
+  /** How long a stream has no bursts after it has lost the shortest ones twice. */
   static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(10);
+
+  /** A datagram leaves by itself this often, so that a receiver notices if all bursts are lost. */
+  static final long LONE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  /** A limit that has grown to this shows that the path carries bursts. */
+  private static final int TRUSTED_LIMIT = 5;
 
   /** Moves a stream's datagrams. */
   interface Stream {
@@ -43,10 +49,15 @@ final class Burst {
   private int longest;
   private boolean isComplete;
   private boolean hasWaited;
-  private int limitAfterLoss;
+  private int limit;
+  private long growsAtNs;
+  private long loneAtNs;
 
-  /** The time from which the limit grows. */
-  private long lossNs;
+  /** The number of datagrams in the longest burst since the last loss. */
+  private int longestSent;
+
+  /** Whether the shortest bursts were lost, and no longer ones have arrived since. */
+  private boolean isSuspect;
 
   Burst(Stream stream, int mtuLength, long nowNs) {
     this.stream = stream;
@@ -54,38 +65,55 @@ final class Burst {
     maxCount =
         Math.min(Segments.MAX_COUNT, Segments.MAX_LENGTH / (mtuLength + DatagramSeal.LENGTH));
     bounds = new int[maxCount + 1];
-    limitAfterLoss = maxCount;
-    lossNs = nowNs;
+    limit = maxCount;
+    growsAtNs = nowNs;
+    loneAtNs = nowNs;
   }
 
   /**
-   * Returns whether a new datagram can have another one after it. A short one cannot, because its
-   * padding would outweigh it.
+   * Returns whether a new datagram begins a burst. The limit grows only here, because an idle
+   * stream learns nothing about its path.
    *
    * @param datagram the stream's term, with the datagram between its position and its limit.
    */
+  boolean beginsWith(ByteBuffer datagram, long nowNs) {
+    if (!hasSuccessor(datagram)) {
+      return false;
+    }
+    if (nowNs - loneAtNs >= LONE_INTERVAL_NS) {
+      loneAtNs = nowNs;
+      return false;
+    }
+    if (limit < maxCount && nowNs - growsAtNs >= 0) {
+      limit++;
+      growsAtNs = nowNs + GROWTH_INTERVAL_NS;
+      isSuspect &= limit < TRUSTED_LIMIT;
+    }
+    return limit > 1;
+  }
+
+  /** A short datagram ends a burst, because its padding would outweigh it. */
   @SuppressWarnings("ReferenceEquality") // the memory counts, not its content
-  boolean mayGoOnAfter(ByteBuffer datagram, long nowNs) {
+  private boolean hasSuccessor(ByteBuffer datagram) {
     if (datagram.remaining() <= mtuLength / 2 || datagram.limit() == datagram.capacity()) {
       return false;
     }
     if (view.byteBuffer() != datagram) {
       view.wrap(datagram);
     }
-    return FrameDescriptor.frameLengthVolatile(view, datagram.limit()) > 0
-        && count + 1 < limit(nowNs);
+    return FrameDescriptor.frameLengthVolatile(view, datagram.limit()) > 0;
   }
 
   /**
    * Adds the stream's next datagram, unless the burst is complete. The first one must satisfy
-   * {@link #mayGoOnAfter}.
+   * {@link #beginsWith}.
    */
-  boolean add(ByteBuffer datagram, long nowNs) {
+  boolean add(ByteBuffer datagram) {
     isComplete |= count > 0 && datagram.position() != bounds[count];
     if (isComplete) {
       return false;
     }
-    isComplete = !mayGoOnAfter(datagram, nowNs);
+    isComplete = count + 1 >= limit || !hasSuccessor(datagram);
     bounds[count++] = datagram.position();
     bounds[count] = datagram.limit();
     longest = Math.max(longest, datagram.remaining());
@@ -116,6 +144,7 @@ final class Burst {
   }
 
   void clear() {
+    longestSent = Math.max(longestSent, count);
     count = 0;
     longest = 0;
     isComplete = false;
@@ -124,30 +153,26 @@ final class Burst {
 
   /** Halves the bursts, because a receiver has missed data. */
   void onLoss(long nowNs) {
-    boolean haveJustResumed = limitAfterLoss == 1 && limit(nowNs) == 2;
-    halve(nowNs);
-    if (haveJustResumed) {
-      lossNs += PAUSE_NS; // the path may drop every burst
+    if (longestSent > 1) {
+      halve(Math.min(limit, longestSent), nowNs);
+      if (limit == 1 && isSuspect) {
+        growsAtNs += PAUSE_NS; // the path may drop every burst
+      }
+      isSuspect |= limit == 1;
     }
+    longestSent = 0;
   }
 
   /** Halves the later bursts once. On a full link they save nothing, and delay other streams. */
   void onFullSocket(long nowNs) {
     if (!hasWaited) {
       hasWaited = true;
-      halve(nowNs);
+      halve(limit, nowNs);
     }
   }
 
-  private void halve(long nowNs) {
-    if (nowNs - lossNs >= 0) {
-      limitAfterLoss = Math.max(1, limit(nowNs) / 2);
-      lossNs = nowNs;
-    }
-  }
-
-  private int limit(long nowNs) {
-    return (int)
-        Math.min(maxCount, limitAfterLoss + Math.max(0, nowNs - lossNs) / GROWTH_INTERVAL_NS);
+  private void halve(int length, long nowNs) {
+    limit = Math.max(1, length / 2);
+    growsAtNs = nowNs + GROWTH_INTERVAL_NS;
   }
 }

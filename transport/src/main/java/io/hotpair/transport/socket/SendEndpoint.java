@@ -14,6 +14,7 @@ import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.NakFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
+import io.hotpair.transport.channel.StreamKind;
 import io.hotpair.transport.frame.FrameRejections.Reason;
 import io.hotpair.transport.keys.DatagramSeal;
 import io.hotpair.transport.keys.KnownClient;
@@ -168,7 +169,7 @@ public final class SendEndpoint extends SendChannelEndpoint {
     Burst burst = burstFor(frame);
     boolean isTaken =
         burst != null
-            ? burst.add(frame, clock.nanoTime())
+            ? burst.add(frame)
             : sendDatagramChannel.isOpen()
                 && destinations.send(gate.seal(frame, client), clock.nanoTime());
     if (!isTaken) {
@@ -203,7 +204,9 @@ public final class SendEndpoint extends SendChannelEndpoint {
       return stream == null ? null : stream.burst;
     }
     long nowNs = clock.nanoTime();
-    if (!stream.burst.mayGoOnAfter(frame, nowNs)
+    // The receivers of a control stream report no loss, so its bursts would never shrink.
+    if (streamIdOf(frame) == StreamKind.CONTROL.streamId()
+        || !stream.burst.beginsWith(frame, nowNs)
         || !destinations.takeBursts(nowNs)
         || !UdpCalls.areAvailable()) {
       return null;
@@ -221,8 +224,11 @@ public final class SendEndpoint extends SendChannelEndpoint {
       return null;
     }
     int sessionId = LifeFrame.intAt(frame, index + DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET);
-    int streamId = LifeFrame.intAt(frame, index + DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET);
-    return streams.get(Hashing.compoundKey(sessionId, streamId));
+    return streams.get(Hashing.compoundKey(sessionId, streamIdOf(frame)));
+  }
+
+  private static int streamIdOf(ByteBuffer frame) {
+    return LifeFrame.intAt(frame, frame.position() + DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET);
   }
 
   @Override

@@ -1,11 +1,14 @@
 package io.hotpair.transport.socket;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -42,12 +45,17 @@ class BurstTest {
     return term.limit((index + 1) * MTU).position(index * MTU);
   }
 
+  /** Sends a backlog's first burst, and returns its number of datagrams. */
   private int longestAt(Burst burst, long nowNs) {
-    burst.clear();
-    while (burst.add(datagram(burst.count()), nowNs)) {
+    if (!burst.beginsWith(datagram(0), nowNs) && !burst.beginsWith(datagram(0), nowNs)) {
+      return 1;
+    }
+    while (burst.add(datagram(burst.count()))) {
       // add() does the work
     }
-    return burst.count();
+    int count = burst.count();
+    burst.clear();
+    return count;
   }
 
   @Test
@@ -80,18 +88,39 @@ class BurstTest {
   }
 
   @Test
-  void shouldPauseIfThePathDropsEvenTheShortestBursts() {
+  void shouldPauseIfThePathDropsEveryBurstHoweverRareTheyAre() {
     Burst burst = burstOf("a");
-    for (int loss = 0; loss < 10; loss++) {
-      burst.onLoss(0);
+    List<Integer> lengths = new ArrayList<>();
+    for (int second = 0; second < 20; second++) {
+      long nowNs = TimeUnit.SECONDS.toNanos(second);
+      lengths.add(longestAt(burst, nowNs));
+      burst.onLoss(nowNs);
+      burst.onLoss(nowNs); // a repeated NAK
     }
-    long nowNs = Burst.GROWTH_INTERVAL_NS;
-    assertEquals(2, longestAt(burst, nowNs), "one bad moment causes no pause");
 
-    burst.onLoss(nowNs);
-    burst.onLoss(nowNs + 1);
+    assertEquals(List.of(44, 23, 12, 7, 4, 3, 2, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 2, 1, 1), lengths);
+  }
 
-    assertEquals(1, longestAt(burst, nowNs + Burst.PAUSE_NS));
-    assertEquals(2, longestAt(burst, nowNs + Burst.PAUSE_NS + Burst.GROWTH_INTERVAL_NS));
+  @Test
+  void shouldNotPauseForOneBadMoment() {
+    Burst burst = burstOf("a");
+    for (int round = 0; round < 2; round++) {
+      long nowNs = round * 5 * Burst.GROWTH_INTERVAL_NS;
+      while (longestAt(burst, nowNs) > 1) {
+        burst.onLoss(nowNs);
+      }
+      for (int step = 1; step < 5; step++) {
+        assertEquals(1 + step, longestAt(burst, nowNs + step * Burst.GROWTH_INTERVAL_NS));
+      }
+    }
+  }
+
+  @Test
+  void shouldLetADatagramLeaveByItselfNowAndThen() {
+    Burst burst = burstOf("a");
+
+    assertTrue(burst.beginsWith(datagram(0), Burst.LONE_INTERVAL_NS - 1));
+    assertFalse(burst.beginsWith(datagram(0), Burst.LONE_INTERVAL_NS));
+    assertTrue(burst.beginsWith(datagram(0), Burst.LONE_INTERVAL_NS));
   }
 }

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests N4 with real drivers. A relay between them sees how the datagrams cross the kernel. */
 @EnabledOnOs(OS.LINUX)
 class BurstsTest {
-  private static final int STREAM = StreamKind.RECORDS.streamId();
+
   private static final int MESSAGES = 3_000;
 
   private final List<Throwable> errors = new CopyOnWriteArrayList<>();
@@ -56,6 +56,8 @@ class BurstsTest {
   private CoalescingReader reader;
   private InetSocketAddress senderAddress;
   private InetSocketAddress receiverAddress;
+  private StreamKind stream = StreamKind.RECORDS;
+  private boolean areBurstsLost;
   private int queueLength = Integer.MAX_VALUE;
   private int padded;
   private int offered;
@@ -79,7 +81,8 @@ class BurstsTest {
     relay = DatagramChannel.open().setOption(StandardSocketOptions.SO_RCVBUF, 4 << 20);
     relay.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)).configureBlocking(false);
     reader = CoalescingReader.open(relay);
-    subscription = receiver.aeron().addSubscription("aeron:udp?endpoint=127.0.0.1:0", STREAM);
+    subscription =
+        receiver.aeron().addSubscription("aeron:udp?endpoint=127.0.0.1:0", stream.streamId());
     await("the port", receiver::invoke, () -> subscription.resolvedEndpoint() != null);
     receiverAddress =
         new InetSocketAddress(
@@ -90,7 +93,7 @@ class BurstsTest {
             .aeron()
             .addExclusivePublication(
                 "aeron:udp?term-length=256k|endpoint=127.0.0.1:" + relay.socket().getLocalPort(),
-                STREAM);
+                stream.streamId());
     await(
         "the connection",
         this::turn,
@@ -129,7 +132,8 @@ class BurstsTest {
       senderAddress = isReply ? senderAddress : from;
       padded += datagram.get(HeaderFlyweight.VERSION_FIELD_OFFSET) < 0 ? 1 : 0;
       try {
-        if (++inBurst <= queueLength) {
+        boolean isLost = areBurstsLost && (inBurst > 0 || reader.hasRest());
+        if (++inBurst <= queueLength && !isLost) {
           relay.send(datagram.flip(), isReply ? senderAddress : receiverAddress);
         }
       } catch (IOException e) {
@@ -206,6 +210,26 @@ class BurstsTest {
 
     int dropped = bursts.stream().mapToInt(count -> Math.max(0, count - queueLength)).sum();
     assertTrue(dropped > 0 && dropped < MESSAGES / 5, dropped + " datagrams were dropped");
+  }
+
+  @Test
+  void shouldDeliverOverAPathThatDropsEveryBurst() throws IOException {
+    areBurstsLost = true;
+    connect(context("sender"), context("receiver"));
+
+    transferAll();
+
+    assertTrue(Collections.max(bursts) > 1);
+  }
+
+  @Test
+  void shouldSendNoBurstsOfControlFrames() throws IOException {
+    stream = StreamKind.CONTROL;
+    connect(context("sender"), context("receiver"));
+
+    transferAll();
+
+    assertEquals(1, Collections.max(bursts));
   }
 
   /** A network card merges any datagrams of one length, which no mark identifies. */
