@@ -9,6 +9,7 @@ import io.hotpair.transport.driver.MediaDriverLauncher;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameSamples;
 import io.hotpair.transport.frame.SendResult;
+import io.hotpair.transport.message.AnswerWriter;
 import io.hotpair.transport.message.CatchUpPublisher;
 import io.hotpair.transport.message.ControlHandler;
 import io.hotpair.transport.message.ControlPublisher;
@@ -22,7 +23,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -163,6 +167,36 @@ class LoopbackTest {
       assertEquals(0, group.rejections.total(), group.rejections::toString);
       assertEquals(List.of(), group.errors);
     }
+  }
+
+  @Test
+  void shouldWidenTheWindowOnlyForManyRecipientsAtOneAddress() {
+    try (Group group = new Group(Topology.Mode.UNICAST, 2)) {
+      TestNode node = new TestNode(group, 0);
+      TestClient client = new TestClient(group);
+      Supplier<AnswerPublisher> recipient =
+          () ->
+              node.transport.openAnswers(
+                  client.transport.responseChannel(), client.transport.responseStreamId());
+      List<AnswerPublisher> few = Stream.generate(recipient).limit(16).toList();
+
+      group.await("the usual window", () -> kibThatFit(few.get(15)) > 120);
+      group.await("a wide window", () -> kibThatFit(recipient.get()) > 256);
+
+      group.turnFor(100_000_000, () -> assertTrue(kibThatFit(few.get(15)) <= 130));
+      assertEquals(List.of(), group.errors);
+    }
+  }
+
+  /** Sends until there is back pressure. No driver runs meanwhile. */
+  private static int kibThatFit(AnswerPublisher answers) {
+    UnsafeBuffer kib = new UnsafeBuffer(new byte[1024 - 32 - AnswerWriter.PREFIX_LENGTH]);
+    int count = 0;
+    while (answers.publish(AnswerStatus.REPEAT, 8, 1, 5, kib, 0, kib.capacity())
+        == SendResult.SENT) {
+      count++;
+    }
+    return count;
   }
 
   private static boolean allHear(Group group, List<TestNode> nodes, TestNode sender) {

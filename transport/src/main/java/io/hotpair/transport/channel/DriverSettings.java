@@ -50,7 +50,7 @@ public final class DriverSettings {
   /**
    * The initial term length of a client's answer stream, 256 KiB. The terms are short because a
    * node has many such streams. An answer that does not fit now is sent later from the node's
-   * cache. Longer answers get longer terms.
+   * cache. Longer answers get longer terms, and so does an address with many recipients.
    */
   public static final int ANSWER_TERM_LENGTH = 256 << 10;
 
