@@ -46,6 +46,19 @@ class SimulationTest {
     }
   }
 
+  @Test
+  void shouldSplitTruncateAndPauseInsideBatches() {
+    Set<Fault> faults = Set.of(Fault.SPLIT_BATCH, Fault.SNAPSHOT, Fault.CLIENT_STALL);
+    SimulationReport report =
+        run(
+            new SeedRange(FIRST_SEED, QUICK_SEEDS, THREADS, false),
+            new SimulationOptions(RunKind.TRANSIENT, 2, 1, faults, UserService.NONE));
+
+    for (String event : List.of("splits", "truncations", "pauses")) {
+      assertTrue(report.count(event + " inside batches") >= 5, report::summary);
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   @Tag("slow")

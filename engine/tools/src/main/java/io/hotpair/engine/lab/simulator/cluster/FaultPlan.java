@@ -35,6 +35,7 @@ public final class FaultPlan {
   private final List<Repair> repairs = new ArrayList<>();
   private final boolean[] isBackPressured;
   private final OperatorMistakes mistakes;
+  private final BatchSplits splits;
   private final int wrongClock;
   private final List<Repair> postponed = new ArrayList<>();
   private long nextNs;
@@ -55,6 +56,7 @@ public final class FaultPlan {
     parameters = sim.parameters();
     isBackPressured = new boolean[parameters.nodes()];
     mistakes = new OperatorMistakes(sim, random.split());
+    splits = new BatchSplits(sim);
     promotions = random.split();
     backPressure = random.split();
     Map<Fault, SimRandom> ofKinds = new EnumMap<>(Fault.class);
@@ -115,6 +117,7 @@ public final class FaultPlan {
       case CRASH -> crash(node);
       case CRASH_INSIDE -> node.armCrash(1 + random.below(60), false);
       case SHUTDOWN -> node.shutDown();
+      case SPLIT_BATCH -> splits.arm(node, random);
       case BLINK -> blink();
       case CRASH_ALL -> crashAll();
       case POWER_LOSS -> losePower(node);
@@ -321,6 +324,17 @@ public final class FaultPlan {
     }
   }
 
+  /** Loses all that a node sends to the other nodes and the watchdogs, for a while. */
+  void silence(SimNode node) {
+    long forNs = 3 * lasting();
+    for (int id = 0; id < parameters.nodes(); id++) {
+      if (id != node.id()) {
+        cut(node.endpoint(), id, 2, forNs);
+      }
+    }
+    sim.watchdogs().forEach(watchdog -> cut(node.endpoint(), watchdog.endpoint(), 2, forNs));
+  }
+
   private long downNs() {
     return random.happens(0.3)
         ? random.about(parameters.stepNs())
@@ -431,6 +445,10 @@ public final class FaultPlan {
 
   public List<SingleFault> happened() {
     return List.copyOf(happened);
+  }
+
+  BatchSplits splits() {
+    return splits;
   }
 
   public OperatorMistakes mistakes() {

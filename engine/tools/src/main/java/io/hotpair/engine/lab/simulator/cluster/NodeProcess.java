@@ -230,10 +230,13 @@ final class NodeProcess {
   private void apply() {
     if (node.threads().isApplying() && sim.injector().isApplying(node)) {
       long position = outputPosition();
-      boolean isNew = pipeline.applied() >= lastAtStart;
+      long applied = pipeline.applied();
       pipeline.apply();
+      if (pipeline.applied() > applied) {
+        sim.faults().splits().onApplied(node);
+      }
       long published = outputPosition();
-      if (isNew && published > position) {
+      if (applied >= lastAtStart && published > position) {
         StorageChecks.onPublished(node, published);
       }
       node.points().pass();

@@ -109,7 +109,7 @@ public final class SimStreams implements NodeStreams {
     }
     sim.countBatch(
         frame.stream() == StreamType.CATCH_UP ? "catch-up batches" : "record batches", frame);
-    sim.routes().sendToNodes(node.nic(), node.id(), frame, node.localNs());
+    sim.faults().splits().send(node, frame);
     return SendResult.SENT;
   }
 

@@ -9,6 +9,8 @@ import io.hotpair.engine.kernel.model.Promise;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.protocol.Member;
+import io.hotpair.journal.record.BatchReader;
+import io.hotpair.journal.record.BatchWriter;
 import io.hotpair.journal.record.OutputPackReader;
 import io.hotpair.journal.record.OutputPackWriter;
 import io.hotpair.journal.record.OutputRecord;
@@ -37,10 +39,13 @@ import io.hotpair.transport.sbe.QueryEncoder;
 import io.hotpair.transport.sbe.SessionNameDecoder;
 import io.hotpair.transport.sbe.ViewDecoder;
 import io.hotpair.transport.sbe.ViewEncoder;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 import org.agrona.MutableDirectBuffer;
@@ -229,6 +234,36 @@ public final class FrameEdits {
             ? frame.buffer().getLong(0) != RecordPublisher.PROBE_MARKER
             : frame.is(CatchUpDecoder.TEMPLATE_ID);
     return hasRecords && !frame.hasPack() ? payload(frame, frame.recordOffset(), edit) : frame;
+  }
+
+  /** Returns the sequences in a live frame whose next record belongs to the same run. */
+  public static List<Long> insideRuns(Frame frame) {
+    List<Long> inside = new ArrayList<>();
+    if (frame.stream() == StreamType.RECORDS && frame.hasPack()) {
+      BatchReader batch = new BatchReader();
+      batch.load(frame.buffer(), 0, frame.length());
+      while (batch.next()) {
+        batch.extendToRun(Integer.MAX_VALUE, Integer.MAX_VALUE);
+        for (int i = 0; batch.sessionId() > 0 && i < batch.count() - 1; i++) {
+          inside.add(batch.sequence() + i);
+        }
+      }
+    }
+    return inside;
+  }
+
+  /** Returns a live frame with some consecutive records of a live frame's batch. */
+  public static Frame batchPart(Frame frame, LongPredicate isKept) {
+    BatchReader sent = new BatchReader();
+    sent.load(frame.buffer(), 0, frame.length());
+    BatchWriter part = new BatchWriter();
+    part.growTo(PackLayout.MAX_LENGTH);
+    while (sent.next()) {
+      if (isKept.test(sent.sequence())) {
+        part.add(sent);
+      }
+    }
+    return frame.with(part.seal(), part.length());
   }
 
   /** Returns a copy of an output frame in which {@code edit} has changed each output's record. */

@@ -136,7 +136,9 @@ public enum Fault {
   /** A node pauses inside a duty cycle, just after it has read its clock. */
   PAUSE,
   /** A node shuts down cleanly, often during its replay, and restarts. */
-  SHUTDOWN;
+  SHUTDOWN,
+  /** A datagram or an apply turn ends inside a client's batch. The primary may then be isolated. */
+  SPLIT_BATCH;
 
   /** Returns a new set that contains every kind of fault. */
   public static Set<Fault> all() {

@@ -115,7 +115,12 @@ public final class RunParameters {
     long frequencyNs = random.scaled(25 * MS, isFocused ? 80 * MS : 250 * MS);
     for (Fault fault :
         EnumSet.complementOf(
-            EnumSet.of(Fault.MIXED_WIRE, Fault.FAULTY_SNAPSHOTS, Fault.PAUSE, Fault.SHUTDOWN))) {
+            EnumSet.of(
+                Fault.MIXED_WIRE,
+                Fault.FAULTY_SNAPSHOTS,
+                Fault.PAUSE,
+                Fault.SHUTDOWN,
+                Fault.SPLIT_BATCH))) {
       draw(
           fault,
           allowed,
@@ -167,6 +172,7 @@ public final class RunParameters {
     draw(Fault.FAULTY_SNAPSHOTS, allowed, isFocused ? 0 : 0.15, frequencyNs, random);
     draw(Fault.PAUSE, allowed, isFocused ? 0 : share, frequencyNs / 4, random);
     draw(Fault.SHUTDOWN, allowed, share, frequencyNs, random);
+    draw(Fault.SPLIT_BATCH, allowed, isFocused ? 0 : 0.5, frequencyNs / 2, random);
   }
 
   /** Every real cluster prunes its logs sooner or later, so most runs should. */
