@@ -15,7 +15,6 @@ import io.hotpair.engine.kernel.node.ring.RefusalCause;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
 import io.hotpair.engine.kernel.node.ring.SlotState;
 import io.hotpair.engine.kernel.node.ring.WaitingRequests;
-import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.kernel.state.WindowField;
 import io.hotpair.engine.service.CloseReason;
@@ -24,10 +23,8 @@ import io.hotpair.journal.sbe.RecordKind;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
-import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import org.agrona.DirectBuffer;
-import org.agrona.collections.Long2LongHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +35,6 @@ import org.jspecify.annotations.Nullable;
  * with the same message. Buffers are valid only during a call. Used on the sequencing thread.
  */
 public final class IngressFeed {
-  private static final long NEVER = Long.MIN_VALUE;
 
   /**
    * The maximum number of pending operations that a new primary sequences in one batch. A batch's
@@ -61,19 +57,17 @@ public final class IngressFeed {
   private final WaitingRequests waiting;
   private final BacklogWatch backlog;
   private final int maxOperationLength;
-  private final LongConsumer restartTimeout;
-  private final LongConsumer restartInProcessTimeout;
-  private final LongPredicate isLive;
+  private final SessionTimeouts timeouts;
   private final IntSupplier rules;
   private final SharedRole sharedRole;
   private final ClientNotifier notifier;
   private final int maxSessions;
   private final int window;
   private final StageObserver observer;
-  private final Long2LongHashMap lastReceivedNs = new Long2LongHashMap(NEVER);
   private final Offers arrived = new Offers();
   private final Consumer<Offers> pendingTaker = this::sequence;
   private final LongPredicate pendingCloser = this::closePending;
+  private final LongPredicate expiredCloser = this::closeExpired;
   private long nowNs;
   private boolean isIntakePaused;
 
@@ -98,7 +92,7 @@ public final class IngressFeed {
       NodePorts ports) {
     this.protocol = protocol;
     clientSequences = ring.clientSequences();
-    this.isLive = isLive;
+    timeouts = new SessionTimeouts(clientSequences, isLive);
     this.rules = rules;
     this.sharedRole = sharedRole;
     this.notifier = notifier;
@@ -111,8 +105,6 @@ public final class IngressFeed {
     waiting = new WaitingRequests(ring);
     backlog = new BacklogWatch(ring, notifier, settings.sessionTimeoutNs());
     maxOperationLength = ring.maxPayloadLength();
-    restartTimeout = sessionId -> lastReceivedNs.put(sessionId, nowNs);
-    restartInProcessTimeout = this::restartInProcessTimeout;
     // There are no sessions yet. This call loads the promotion code now, instead of during a
     // failover.
     onPromoted();
@@ -143,7 +135,7 @@ public final class IngressFeed {
       offers.skipAll();
       return;
     }
-    lastReceivedNs.put(sessionId, nowNs);
+    timeouts.restart(sessionId);
     StageObserver.onEach(
         observer,
         StageObserver.Stage.INGRESS,
@@ -272,7 +264,7 @@ public final class IngressFeed {
     if (!publisher.sessionOpen(sessionId, responseStreamId, responseChannel, stated)) {
       return false;
     }
-    lastReceivedNs.put(sessionId, nowNs);
+    timeouts.restart(sessionId);
     clientSequences.onTaken(RecordKind.SESSION_OPEN, sessionId, 0);
     return true;
   }
@@ -382,7 +374,7 @@ public final class IngressFeed {
   public boolean noteAlive(long sessionId) {
     boolean isKnown = clientSequences.last(sessionId) != ClientSequences.UNKNOWN;
     if (isKnown) {
-      lastReceivedNs.put(sessionId, nowNs);
+      timeouts.restart(sessionId);
     }
     return isKnown;
   }
@@ -412,7 +404,7 @@ public final class IngressFeed {
   private boolean close(long sessionId, long last, CloseReason reason) {
     boolean isClosed = publishClose(sessionId, last, reason);
     if (isClosed) {
-      lastReceivedNs.remove(sessionId);
+      timeouts.forget(sessionId);
     }
     return isClosed;
   }
@@ -458,7 +450,7 @@ public final class IngressFeed {
 
   /** Returns when the last message of a session arrived, directly or relayed. */
   public long receivedAtNs(long sessionId) {
-    return lastReceivedNs.get(sessionId);
+    return timeouts.receivedAtNs(sessionId);
   }
 
   /** Pauses or resumes intake. */
@@ -499,11 +491,12 @@ public final class IngressFeed {
   /** Sets the current time. Call this in every duty cycle. */
   public void onTime(long timeNs) {
     nowNs = timeNs;
+    timeouts.onTime(timeNs);
   }
 
   /** Restarts the timeout of every session on a new primary. */
   public void onPromoted() {
-    clientSequences.forEachSession(restartTimeout);
+    timeouts.restartAll();
   }
 
   /**
@@ -518,49 +511,17 @@ public final class IngressFeed {
     }
   }
 
-  /**
-   * Restarts a session's timeout if the session belongs to a link, or to a client in this process
-   * that is still usable. The in-process sessions of other processes are left to expire, because
-   * their clients cannot reach this primary.
-   */
-  private void restartInProcessTimeout(long sessionId) {
-    if (LinkSession.isLink(sessionId)
-        || (sessionId < 0 && (isLive.test(sessionId) || !lastReceivedNs.containsKey(sessionId)))) {
-      lastReceivedNs.put(sessionId, nowNs);
-    }
-  }
-
   /** On the primary, closes the sessions that have timed out. Call this periodically. */
   public void expireSessions() {
-    if (!protocol.isSequencing()) {
-      forgetClosedSessions();
-      return;
-    }
-    clientSequences.forEachSession(restartInProcessTimeout);
-    long timeoutNs = backlog.sessionTimeoutNs(nowNs);
-    Long2LongHashMap.EntryIterator entries = lastReceivedNs.entrySet().iterator();
-    while (entries.hasNext()) {
-      entries.next();
-      if (nowNs - entries.getLongValue() > timeoutNs) {
-        long sessionId = entries.getLongKey();
-        long last = clientSequences.last(sessionId);
-        if (last == ClientSequences.UNKNOWN || publishClose(sessionId, last, CloseReason.TIMEOUT)) {
-          entries.remove();
-        }
-      }
+    if (protocol.isSequencing()) {
+      timeouts.expire(backlog.sessionTimeoutNs(nowNs), expiredCloser);
+    } else {
+      timeouts.forgetClosed();
     }
   }
 
-  /**
-   * Removes the entries of closed sessions. A standby does not expire sessions, so its table would
-   * otherwise keep growing.
-   */
-  private void forgetClosedSessions() {
-    Long2LongHashMap.KeyIterator ids = lastReceivedNs.keySet().iterator();
-    while (ids.hasNext()) {
-      if (clientSequences.last(ids.nextValue()) == ClientSequences.UNKNOWN) {
-        ids.remove();
-      }
-    }
+  private boolean closeExpired(long sessionId) {
+    long last = clientSequences.last(sessionId);
+    return last == ClientSequences.UNKNOWN || publishClose(sessionId, last, CloseReason.TIMEOUT);
   }
 }
