@@ -91,6 +91,9 @@ final class WrittenValue {
   }
 
   private void refuseForeignForms() {
+    if (PLAIN.matcher(text).matches()) {
+      return; // a gateway rereads its list of users all the time, and the searches below are slow
+    }
     if (COMMENT.matcher(text).find()) {
       throw refuse("a comment needs a line of its own; if all of this is the value" + quoteIt());
     }

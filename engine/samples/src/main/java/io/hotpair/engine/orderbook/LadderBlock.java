@@ -13,17 +13,17 @@ final class LadderBlock {
    * is none.
    */
   int floor(long key) {
-    int low = 0;
-    int high = size - 1;
-    while (low <= high) {
-      int middle = (low + high) >>> 1;
-      if (keys[middle] <= key) {
-        low = middle + 1;
-      } else {
-        high = middle - 1;
-      }
+    return floor(keys, size, key);
+  }
+
+  /** Searches sorted keys with conditional moves, because a branch would be mispredicted. */
+  static int floor(long[] sorted, int count, long key) {
+    int low = -1;
+    for (int left = count + 1; left > 1; left -= left >>> 1) {
+      int middle = low + (left >>> 1);
+      low = sorted[middle] <= key ? middle : low;
     }
-    return high;
+    return low;
   }
 
   void insert(int slot, long key, int level) {

@@ -30,6 +30,10 @@ final class PriceLadder {
   private long[] firstKeys = new long[INITIAL_BLOCKS];
   private int blockCount;
 
+  // The last price that was found or changed, and its level. An operation asks for it repeatedly.
+  private long lastPrice;
+  private int lastLevel = Levels.NONE;
+
   PriceLadder(Side side, LadderBlockPool pool) {
     this.buys = side == Side.BUY;
     this.pool = pool;
@@ -55,6 +59,18 @@ final class PriceLadder {
 
   /** Returns the level at a price, or {@link Levels#NONE}. */
   int find(long price) {
+    if (price != lastPrice) {
+      remember(price, search(price));
+    }
+    return lastLevel;
+  }
+
+  private void remember(long price, int level) {
+    lastPrice = price;
+    lastLevel = level;
+  }
+
+  private int search(long price) {
     if (blockCount == 0) {
       return Levels.NONE;
     }
@@ -66,6 +82,7 @@ final class PriceLadder {
 
   /** Adds a level. The ladder must not already have a level at this price. */
   void insert(long price, int level) {
+    remember(price, level);
     if (blockCount == 0) {
       insertBlock(0, pool.take());
     }
@@ -87,6 +104,7 @@ final class PriceLadder {
 
   /** Removes the level at a price. The level must exist. */
   void remove(long price) {
+    remember(price, Levels.NONE);
     long key = key(price);
     int index = blockOf(key);
     LadderBlock block = blocks[index];
@@ -151,21 +169,8 @@ final class PriceLadder {
    * else block 0.
    */
   private int blockOf(long key) {
-    int low = 0;
-    int high = blockCount - 1;
-    if (key >= firstKeys[high]) {
-      return high;
-    }
-    high--;
-    while (low <= high) {
-      int middle = (low + high) >>> 1;
-      if (firstKeys[middle] <= key) {
-        low = middle + 1;
-      } else {
-        high = middle - 1;
-      }
-    }
-    return Math.max(high, 0);
+    int last = blockCount - 1;
+    return key >= firstKeys[last] ? last : Math.max(0, LadderBlock.floor(firstKeys, last, key));
   }
 
   private void insertBlock(int index, LadderBlock block) {

@@ -103,7 +103,7 @@ public final class HeapGuard {
   }
 
   /**
-   * Checks the heap while the second instance is in use. Call this for each record or frame.
+   * Checks the heap while the second instance is in use. Call this between records or frames.
    *
    * @throws SnapshotException if the heap is exhausted; the caller must drop the instance
    *     immediately

@@ -11,12 +11,10 @@ import org.agrona.concurrent.NanoClock;
 public final class Pacer {
   private static final long SLICE_NS = 100_000;
 
-  /**
-   * The maximum time that counts as work between two sleeps. Any longer time is assumed to have
-   * been a JVM pause or a wait for the disk.
-   */
+  /** Any longer time between two sleeps was not work, but a JVM pause or a wait for the disk. */
   private static final long LONGEST_SLICE_NS = 5_000_000;
 
+  private static final long CHECK_NS = 20_000;
   private static final int FULL_CORE = 100;
 
   private final int percent;
@@ -24,17 +22,14 @@ public final class Pacer {
   private final LongConsumer rest;
   private final Runnable check;
   private long sliceStartNs;
+  private long checkedNs;
 
   /** Creates a pacer that allows the given percentage of one core, from 1 to 100. */
   public Pacer(int percent, NanoClock clock) {
-    this(percent, clock, LockSupport::parkNanos);
+    this(percent, clock, LockSupport::parkNanos, () -> {});
   }
 
-  Pacer(int percent, NanoClock clock, LongConsumer rest) {
-    this(percent, clock, rest, () -> {});
-  }
-
-  private Pacer(int percent, NanoClock clock, LongConsumer rest, Runnable check) {
+  Pacer(int percent, NanoClock clock, LongConsumer rest, Runnable check) {
     this.check = check;
     this.percent = percent;
     this.clock = clock;
@@ -54,10 +49,10 @@ public final class Pacer {
 
   /** Returns a pacer that never sleeps, but runs the same checks. */
   Pacer unlimited() {
-    return none().checking(check);
+    return new Pacer(FULL_CORE, clock, rest, check);
   }
 
-  /** Returns a pacer that also runs a check after each step. The check throws to abort the work. */
+  /** Returns a pacer that also runs a check between steps. The check throws to abort the work. */
   public Pacer checking(Runnable further) {
     Runnable both =
         () -> {
@@ -69,8 +64,13 @@ public final class Pacer {
 
   /** Records a step of work, and sleeps if the current slice is used up. */
   public void onWork() {
+    long nowNs = clock.nanoTime();
+    if (nowNs > checkedNs && nowNs - checkedNs < CHECK_NS) {
+      return; // a check of the heap costs more than a quick step
+    }
+    checkedNs = nowNs;
     check.run();
-    long restNs = restNs();
+    long restNs = restNs(nowNs);
     if (restNs > 0) {
       rest.accept(restNs);
       sliceStartNs = clock.nanoTime();
@@ -78,8 +78,8 @@ public final class Pacer {
   }
 
   /** Returns how long to sleep now, or 0 to keep working. */
-  long restNs() {
-    long workedNs = Math.min(clock.nanoTime() - sliceStartNs, LONGEST_SLICE_NS);
+  long restNs(long nowNs) {
+    long workedNs = Math.min(nowNs - sliceStartNs, LONGEST_SLICE_NS);
     return workedNs < SLICE_NS ? 0 : workedNs * (FULL_CORE - percent) / percent;
   }
 }

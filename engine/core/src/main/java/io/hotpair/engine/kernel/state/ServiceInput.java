@@ -27,7 +27,7 @@ public final class ServiceInput implements Operation {
 
   private final IntFunction<ByteBuffer> allocator;
   private final UnsafeBuffer copy = new UnsafeBuffer();
-  private final byte[] zeros = new byte[MIN_SLACK];
+
   private ByteBuffer memory;
   private volatile @Nullable Consumer<String> onOutsideRead;
   private DirectBuffer exposed = copy;
@@ -91,12 +91,14 @@ public final class ServiceInput implements Operation {
     }
   }
 
-  /** A short copy is compiled inline, whereas filling memory calls into the JVM. */
+  /** Filling memory calls into the JVM, and a copy of a few unaligned bytes is slow too. */
   private void clear(int index, int count) {
-    if (count <= zeros.length) {
-      copy.putBytes(index, zeros, 0, count);
-    } else {
+    if (count > MIN_SLACK) {
       copy.setMemory(index, count, (byte) 0);
+      return;
+    }
+    for (int at = index; at < index + count; at += Long.BYTES) {
+      copy.putLong(at, 0); // the last word may reach into the slack
     }
   }
 

@@ -43,7 +43,7 @@ class SnapshotManagerTest {
   @BeforeEach
   void open() {
     node = new SnapshotFixture(directory, FlowKind.KEY_VALUES);
-    Pacer pacer = new Pacer(PERCENT, () -> nowNs += SLICE_NS, rests::add);
+    Pacer pacer = new Pacer(PERCENT, () -> nowNs += SLICE_NS, rests::add, () -> {});
     Snapshotter snapshotter = node.snapshotter(node.services(), pacer);
     keeper =
         new SnapshotManager(
@@ -54,6 +54,7 @@ class SnapshotManagerTest {
             () -> 1,
             SnapshotEvents.NONE,
             SystemNanoClock.INSTANCE);
+    nowNs = 0; // the constructors' readings of the clock were no work
   }
 
   @AfterEach
