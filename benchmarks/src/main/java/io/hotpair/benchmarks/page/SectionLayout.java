@@ -103,9 +103,15 @@ record SectionLayout(String title, String method, List<Row> rows) {
         """
         A closed loop keeps 4,096 orders of the headline workload in flight. The time runs until the subscriber has its last
         output. Orders from several sessions overtake each other, so the order book then rejects some, and fills others differently.
+
+        The systems do different work for each order. Both journal it, replicate it, apply it on every node, and send its answer and outputs.
+        Hotpair also stores and hashes the outputs, and both of its nodes apply the order a second time, for snapshots. Aeron Cluster does none
+        of that, but it has a third replica, and its client sends no batches.
         """,
         List.of(
             SATURATED_RATE,
+            Row.of("Nodes' CPU time per 100,000 operations, ms", "nodes CPU ms/100k")
+                .at("1 session"),
             NETWORK.at("1 session"),
             DISK.at("1 session"),
             Row.of("Answers per second, 16 sessions", "answers/s").at("16 sessions"),
