@@ -3,7 +3,9 @@ package io.hotpair.transport;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.aeron.Aeron;
 import io.hotpair.transport.channel.Topology;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import io.hotpair.transport.frame.ClusterId;
@@ -18,16 +20,17 @@ import io.hotpair.transport.message.RecordPublisher;
 import io.hotpair.transport.sbe.AnswerStatus;
 import io.hotpair.transport.sbe.ViewEncoder;
 import io.hotpair.transport.streams.AnswerPublisher;
+import io.hotpair.transport.streams.ClientTransport;
+import io.hotpair.transport.streams.SharedStreams;
 import io.hotpair.transport.streams.WatchdogTransport;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests complete clusters on loopback. Every process has its own driver, except in IPC mode. */
@@ -169,34 +172,36 @@ class LoopbackTest {
     }
   }
 
-  @Test
-  void shouldWidenTheWindowOnlyForManyRecipientsAtOneAddress() {
+  @ParameterizedTest
+  @CsvSource({"SUBSCRIBER, 128", "SESSION, 128", "MANY, 512"})
+  void shouldWidenTheWindowOnlyForSharedStreams(SharedStreams.Users users, int windowKib) {
     try (Group group = new Group(Topology.Mode.UNICAST, 2)) {
       TestNode node = new TestNode(group, 0);
-      TestClient client = new TestClient(group);
-      Supplier<AnswerPublisher> recipient =
+      Aeron aeron = group.driver("client").aeron();
+      assumeTrue(aeron.context().aeronDirectory().getUsableSpace() > 128 << 20, "needs 128 MiB");
+      ClientTransport client =
+          new ClientTransport(
+              SharedStreams.open(aeron, group.topology, "127.0.0.1", group.rejections, users),
+              (nodeId, status, id, number, sequence, buffer, offset, length) -> {},
+              group.rejections,
+              ClusterId.common(),
+              () -> {});
+      AnswerPublisher answers =
+          node.transport.openAnswers(client.responseChannel(), client.responseStreamId());
+      UnsafeBuffer kib = new UnsafeBuffer(new byte[1024 - 32 - AnswerWriter.PREFIX_LENGTH]);
+      BooleanSupplier send =
           () ->
-              node.transport.openAnswers(
-                  client.transport.responseChannel(), client.transport.responseStreamId());
-      List<AnswerPublisher> few = Stream.generate(recipient).limit(16).toList();
+              answers.publish(AnswerStatus.REPEAT, 8, 1, 5, kib, 0, kib.capacity())
+                  == SendResult.SENT;
 
-      group.await("the usual window", () -> kibThatFit(few.get(15)) > 120);
-      group.await("a wide window", () -> kibThatFit(recipient.get()) > 256);
+      group.await("the first answer", send);
+      int sent = 1;
+      while (send.getAsBoolean()) { // no driver runs meanwhile
+        sent++;
+      }
 
-      group.turnFor(100_000_000, () -> assertTrue(kibThatFit(few.get(15)) <= 130));
-      assertEquals(List.of(), group.errors);
+      assertEquals(windowKib, sent);
     }
-  }
-
-  /** Sends until there is back pressure. No driver runs meanwhile. */
-  private static int kibThatFit(AnswerPublisher answers) {
-    UnsafeBuffer kib = new UnsafeBuffer(new byte[1024 - 32 - AnswerWriter.PREFIX_LENGTH]);
-    int count = 0;
-    while (answers.publish(AnswerStatus.REPEAT, 8, 1, 5, kib, 0, kib.capacity())
-        == SendResult.SENT) {
-      count++;
-    }
-    return count;
   }
 
   private static boolean allHear(Group group, List<TestNode> nodes, TestNode sender) {

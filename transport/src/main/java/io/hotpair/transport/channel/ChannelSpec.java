@@ -3,6 +3,7 @@ package io.hotpair.transport.channel;
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
 import java.util.List;
+import org.agrona.SystemUtil;
 
 /**
  * The parameters for opening one publication or subscription.
@@ -22,6 +23,17 @@ public record ChannelSpec(String purpose, String channel, int streamId, List<Str
   /** Returns a copy whose terms are long enough for the given payload length. */
   public ChannelSpec carrying(int longestPayload) {
     return withTerms(DriverSettings.termLength(longestPayload));
+  }
+
+  /** Returns a copy with the given stream id. */
+  public ChannelSpec withStreamId(int id) {
+    return new ChannelSpec(purpose, channel, id, destinations);
+  }
+
+  /** Returns a publication's term length in bytes. */
+  public int termLength() {
+    String length = ChannelUri.parse(channel).get(CommonContext.TERM_LENGTH_PARAM_NAME);
+    return (int) SystemUtil.parseSize(CommonContext.TERM_LENGTH_PARAM_NAME, length);
   }
 
   /** Returns a copy with the given term length in bytes. */

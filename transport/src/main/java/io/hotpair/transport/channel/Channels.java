@@ -211,7 +211,10 @@ public final class Channels {
         ipc
             ? params.ipcSender(kind)
             : params.sender(kind, false) + "|endpoint=" + endpoint + keyOf(uri, endpoint);
-    return new ChannelSpec(purpose, channel, responseStreamId, List.of());
+    ChannelSpec spec = new ChannelSpec(purpose, channel, responseStreamId, List.of());
+    return responseStreamId == DriverSettings.WIDE_ANSWER_STREAM
+        ? spec.withTerms(DriverSettings.WIDE_TERM_LENGTH)
+        : spec;
   }
 
   /**

@@ -50,9 +50,25 @@ public final class DriverSettings {
   /**
    * The initial term length of a client's answer stream, 256 KiB. The terms are short because a
    * node has many such streams. An answer that does not fit now is sent later from the node's
-   * cache. Longer answers get longer terms, and so does an address with many recipients.
+   * cache. Longer answers get longer terms.
    */
   public static final int ANSWER_TERM_LENGTH = 256 << 10;
+
+  /**
+   * The term length for the answers to clients that share their streams, 1 MiB. Many sessions fill
+   * the usual window with frames of one answer each, and a node then retries them all in every duty
+   * cycle. A lone session gets full frames, and gains nothing from a wider window.
+   */
+  public static final int WIDE_TERM_LENGTH = 1 << 20;
+
+  /**
+   * The response stream id with which a client asks for {@link #WIDE_TERM_LENGTH}. A channel
+   * parameter would not do, because nodes accept none from a client that has its own key.
+   */
+  public static final int WIDE_ANSWER_STREAM = 106;
+
+  /** Both ends choose a wide window only if they have room for three terms of this length. */
+  public static final int AMPLE_TERM_LENGTH = 32 * WIDE_TERM_LENGTH;
 
   /**
    * The ingress term length of a subscriber, 128 KiB. A subscriber sends only its position. The

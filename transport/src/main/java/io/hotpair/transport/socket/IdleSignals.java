@@ -7,6 +7,7 @@ import io.aeron.driver.FlowControlSupplier;
 import io.aeron.driver.MediaDriver;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
+import io.hotpair.transport.channel.DriverSettings;
 import io.hotpair.transport.channel.StreamKind;
 import java.nio.ByteBuffer;
 import java.util.Objects;
@@ -192,6 +193,7 @@ public final class IdleSignals {
   }
 
   private static boolean isOfAnswers(int streamId) {
-    return streamId == StreamKind.ANSWERS.streamId();
+    return streamId == StreamKind.ANSWERS.streamId()
+        || streamId == DriverSettings.WIDE_ANSWER_STREAM;
   }
 }

@@ -3,6 +3,7 @@ package io.hotpair.transport.streams;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
+import io.aeron.logbuffer.LogBufferDescriptor;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.channel.ChannelSpec;
 import io.hotpair.transport.channel.Channels;
@@ -58,31 +59,46 @@ final class AeronClientStreams implements ClientStreams {
     return next;
   }
 
-  /** Opens the streams, and blocks briefly. A subscriber's need less memory. */
+  /** Opens the streams, and blocks briefly. */
   AeronClientStreams(
       Aeron aeron,
       Topology topology,
       String responseHost,
       Reassembly reassembly,
-      boolean isOffering) {
+      SharedStreams.Users users) {
     opener = new Opener(aeron);
     channels = new Channels(topology);
     errorHandler = aeron.context().subscriberErrorHandler();
     try {
+      ChannelSpec answers = channels.answerSubscription(responseHost, aeron.nextCorrelationId());
+      boolean isWide =
+          users == SharedStreams.Users.MANY
+              && topology.mode() != Topology.Mode.IPC
+              && isMemoryAmple(aeron);
       subscription =
           opener.subscription(
-              channels.answerSubscription(responseHost, aeron.nextCorrelationId()), reassembly);
+              isWide ? answers.withStreamId(DriverSettings.WIDE_ANSWER_STREAM) : answers,
+              reassembly);
       responseChannel =
           topology.mode() == Topology.Mode.IPC
               ? "aeron:ipc"
               : "aeron:udp?endpoint=" + resolvedEndpoint(aeron, subscription);
       ChannelSpec spec = channels.ingressPublication();
       ingress =
-          new Outbound(isOffering ? spec : spec.withTerms(DriverSettings.FOLLOWER_TERM_LENGTH));
+          new Outbound(
+              users == SharedStreams.Users.SUBSCRIBER
+                  ? spec.withTerms(DriverSettings.FOLLOWER_TERM_LENGTH)
+                  : spec);
     } catch (RuntimeException e) {
       opener.closeAll();
       throw e;
     }
+  }
+
+  /** A client has no budget, and a write to a page without memory would crash it. */
+  private static boolean isMemoryAmple(Aeron aeron) {
+    return aeron.context().aeronDirectory().getUsableSpace()
+        >= (long) LogBufferDescriptor.PARTITION_COUNT * DriverSettings.AMPLE_TERM_LENGTH;
   }
 
   @Override

@@ -42,7 +42,7 @@ public final class AnswerPublisher implements AnswerSender {
 
   private AnswerStream stream;
 
-  /** The stream with longer terms that this recipient may move to, or null. */
+  /** The stream with longer terms that this recipient waits for, or null. */
   private AnswerStream longer;
 
   /** Until the stream has connected, no answer may wait in a batch and count as sent. */
@@ -58,7 +58,6 @@ public final class AnswerPublisher implements AnswerSender {
     this.nodeId = nodeId;
     invalidAddress = null;
     stream = streams.acquire(address, DriverSettings.ANSWER_TERM_LENGTH);
-    longer = streams.acquireWide(address);
     writer = new AnswerWriter(nodeId, new CurrentStream(), recipients);
   }
 
@@ -115,9 +114,6 @@ public final class AnswerPublisher implements AnswerSender {
     FrameCheck.requirePayload(length);
 
     if (!hasConnected || closed) {
-      if (!closed && longer != null && longer.isConnected()) {
-        takeLonger(); // only before the first message, so that nothing is reordered
-      }
       State state = state();
       if (state != State.OPEN) {
         return state == State.CONNECTING ? SendResult.NOT_CONNECTED : SendResult.CLOSED;
@@ -166,7 +162,9 @@ public final class AnswerPublisher implements AnswerSender {
       longer = streams.acquire(address, DriverSettings.termLength(length));
     }
     if (longer.isConnected()) {
-      takeLonger();
+      streams.release(address, stream);
+      stream = longer;
+      longer = null;
       return SendResult.SENT;
     }
     if (longer.failure() != null) {
@@ -177,12 +175,6 @@ public final class AnswerPublisher implements AnswerSender {
       reportShortage(sessionId, length);
     }
     return stream.isConnected() ? SendResult.BACK_PRESSURED : SendResult.NOT_CONNECTED;
-  }
-
-  private void takeLonger() {
-    streams.release(address, stream);
-    stream = longer;
-    longer = null;
   }
 
   private void releaseLonger() {

@@ -37,6 +37,8 @@ final class AnswerStream {
   private final Aeron aeron;
   private final ClusterId cluster;
   private final ChannelSpec spec;
+
+  /** The least term length. The terms are longer if the client has asked for a wide window. */
   private final int termLength;
 
   /** Null if the driver's memory is not limited. */
@@ -103,18 +105,24 @@ final class AnswerStream {
     if (System.nanoTime() - retryNs < 0) {
       return false;
     }
+    int length = spec.termLength() > termLength && isMemoryAmple() ? spec.termLength() : termLength;
     if (budget != null) {
-      lease = budget.lease(StreamBudget.Pool.ANSWERS, 0, termLength);
+      lease = budget.lease(StreamBudget.Pool.ANSWERS, 0, length);
       lacksMemory = lease == null;
       if (lacksMemory) {
         retryNs = System.nanoTime() + RETRY_NS;
         return false;
       }
     }
-    ChannelSpec sized =
-        termLength == DriverSettings.ANSWER_TERM_LENGTH ? spec : spec.withTerms(termLength);
+    ChannelSpec sized = length == spec.termLength() ? spec : spec.withTerms(length);
     registrationId = aeron.asyncAddExclusivePublication(sized.channel(), sized.streamId());
     return true;
+  }
+
+  /** A wider window than the payloads need must not take the memory for further clients. */
+  private boolean isMemoryAmple() {
+    return budget == null
+        || budget.hasRoom(StreamBudget.Pool.ANSWERS, 0, DriverSettings.AMPLE_TERM_LENGTH);
   }
 
   /**

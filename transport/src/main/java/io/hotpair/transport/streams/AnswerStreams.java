@@ -2,16 +2,13 @@ package io.hotpair.transport.streams;
 
 import io.aeron.exceptions.AeronEvent;
 import io.hotpair.transport.channel.ChannelSpec;
-import io.hotpair.transport.channel.DriverSettings;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import io.hotpair.transport.frame.ClusterId;
-import io.hotpair.transport.memory.StreamBudget;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A node's open {@link AnswerStream}s of one purpose, by the client's address. A stream stays open
@@ -19,16 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class AnswerStreams {
-  /**
-   * Many recipients fill the usual window with frames of one answer each, and every duty cycle then
-   * retries them all. A few recipients send full frames, and gain nothing from a wider window.
-   */
-  static final int FEW_RECIPIENTS = 16;
-
-  private static final int WIDE_TERM_LENGTH = DriverSettings.DATA_TERM_LENGTH;
-
-  /** A wider window must not take the memory that further clients need. */
-  private static final int AMPLE_TERM_LENGTH = 32 * WIDE_TERM_LENGTH;
 
   private static final class Entry {
     private final AnswerStream stream;
@@ -64,23 +51,6 @@ final class AnswerStreams {
     return entry.stream;
   }
 
-  /**
-   * Like {@link #acquire}, for a stream with a wider window. Returns null if the address has only a
-   * few recipients, or shared memory is scarce.
-   */
-  synchronized @Nullable AnswerStream acquireWide(ChannelSpec address) {
-    Entry usual = entries.get(keyOf(address, DriverSettings.ANSWER_TERM_LENGTH));
-    boolean isWanted =
-        entries.containsKey(keyOf(address, WIDE_TERM_LENGTH))
-            || (usual != null && usual.users > FEW_RECIPIENTS && isMemoryAmple());
-    return isWanted ? acquire(address, WIDE_TERM_LENGTH) : null;
-  }
-
-  private boolean isMemoryAmple() {
-    StreamBudget budget = driver.budget();
-    return budget == null || budget.hasRoom(StreamBudget.Pool.ANSWERS, 0, AMPLE_TERM_LENGTH);
-  }
-
   synchronized void release(ChannelSpec address, AnswerStream stream) {
     List<Object> key = keyOf(address, stream.termLength());
     if (--Objects.requireNonNull(entries.get(key)).users == 0) {
@@ -90,9 +60,8 @@ final class AnswerStreams {
   }
 
   /**
-   * An address has one stream, and further ones only for long payloads or many recipients. The key
-   * is no record, because linking a record's hashCode would stall the first session for tens of
-   * milliseconds.
+   * An address has one stream, and further ones only for long payloads. The key is no record,
+   * because linking a record's hashCode would stall the first session for tens of milliseconds.
    */
   private static List<Object> keyOf(ChannelSpec address, int termLength) {
     return List.of(address.channel(), address.streamId(), termLength);

@@ -57,7 +57,8 @@ public final class ClientTransport implements AutoCloseable {
       AnswerHandler handler,
       FrameRejections rejections,
       ClusterId cluster) {
-    SharedStreams own = SharedStreams.open(aeron, topology, responseHost, rejections, true);
+    SharedStreams own =
+        SharedStreams.open(aeron, topology, responseHost, rejections, SharedStreams.Users.SESSION);
     return new ClientTransport(own, handler, rejections, cluster, () -> {});
   }
 
@@ -69,7 +70,9 @@ public final class ClientTransport implements AutoCloseable {
       AnswerHandler handler,
       FrameRejections rejections,
       ClusterId cluster) {
-    SharedStreams own = SharedStreams.open(aeron, topology, responseHost, rejections, false);
+    SharedStreams own =
+        SharedStreams.open(
+            aeron, topology, responseHost, rejections, SharedStreams.Users.SUBSCRIBER);
     return new ClientTransport(own, handler, rejections, cluster, () -> {});
   }
 

@@ -45,8 +45,19 @@ public final class SharedStreams {
    * @param total a full inbox takes no more frames while all inboxes together exceed this.
    */
   public record Limits(long full, long perInbox, long total) {
-    /** An inbox holds two flow-control windows, and at most as much as a node's reply cache. */
+    /**
+     * An inbox holds two usual flow-control windows, and at most as much as a node's reply cache.
+     */
     public static final Limits DEFAULT = new Limits(256 << 10, 16 << 20, 64 << 20);
+  }
+
+  /** Who will use the streams. */
+  public enum Users {
+    /** One subscriber, whose streams need less memory. */
+    SUBSCRIBER,
+    SESSION,
+    /** Any number of sessions and subscribers, which get a wider window if memory is ample. */
+    MANY
   }
 
   private final ClientStreams streams;
@@ -85,7 +96,6 @@ public final class SharedStreams {
    * Opens streams on Aeron. Blocks briefly.
    *
    * @param responseHost a local address to which the nodes can send.
-   * @param isOffering false if only subscribers will use the streams, which then need less memory.
    * @throws TransportException if a channel cannot be opened. The message names the channel and the
    *     remedy.
    */
@@ -94,12 +104,11 @@ public final class SharedStreams {
       Topology topology,
       String responseHost,
       FrameRejections rejections,
-      boolean isOffering) {
+      Users users) {
     return new SharedStreams(
         reassembly ->
             Uninterrupted.call(
-                () ->
-                    new AeronClientStreams(aeron, topology, responseHost, reassembly, isOffering)),
+                () -> new AeronClientStreams(aeron, topology, responseHost, reassembly, users)),
         rejections,
         Limits.DEFAULT,
         SystemNanoClock.INSTANCE);

@@ -9,6 +9,7 @@ import io.hotpair.transport.driver.MediaDriverLauncher;
 import io.hotpair.transport.frame.FrameRejections;
 import io.hotpair.transport.streams.ClientTransport;
 import io.hotpair.transport.streams.SharedStreams;
+import io.hotpair.transport.streams.SharedStreams.Users;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -55,7 +56,9 @@ public final class ClusterStreams {
                     new ClientTransport(
                         entry.streams(), handler, new FrameRejections(), cluster, wakeUp),
                 entry.sendLimit());
-    return isSharing ? share(use, join) : join.apply(open(use, use.isOffering()));
+    return isSharing
+        ? share(use, join)
+        : join.apply(open(use, use.isOffering() ? Users.SESSION : Users.SUBSCRIBER));
   }
 
   private synchronized ClientWire share(Use use, Function<Entry, ClientWire> join) {
@@ -69,15 +72,15 @@ public final class ClusterStreams {
         }
       }
     }
-    Entry opened = open(use, true); // a session may join a subscriber
+    Entry opened = open(use, Users.MANY);
     shared.add(opened);
     return join.apply(opened);
   }
 
-  private Entry open(Use use, boolean isOffering) {
+  private Entry open(Use use, Users users) {
     SharedStreams streams =
         SharedStreams.open(
-            driver.aeron(), use.topology(), use.responseHost(), new FrameRejections(), isOffering);
+            driver.aeron(), use.topology(), use.responseHost(), new FrameRejections(), users);
     return new Entry(addressesOf(use), streams, new SendLimit());
   }
 

@@ -324,7 +324,7 @@ public final class FaultPlan {
     }
   }
 
-  /** Loses all that a node sends to the other nodes and the watchdogs, for a while. */
+  /** Partitions a node from the other nodes and the watchdogs for a while. It still receives. */
   void silence(SimNode node) {
     long forNs = 3 * lasting();
     for (int id = 0; id < parameters.nodes(); id++) {
