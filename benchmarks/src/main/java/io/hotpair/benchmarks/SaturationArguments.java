@@ -4,6 +4,7 @@ import io.hotpair.benchmarks.rig.SaturationRig;
 import io.hotpair.benchmarks.rig.SteadyRig;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.GatewaySystem;
+import io.hotpair.engine.session.SessionName;
 import java.util.List;
 import picocli.CommandLine.Option;
 
@@ -32,11 +33,15 @@ final class SaturationArguments {
       names = "--traders",
       paramLabel = "COUNT",
       description =
-          "For the saturated rate, send the load through a gateway with this many users, instead of --sessions.")
+          "For the saturated rate, send the load through a gateway with this many users, instead of --sessions."
+              + " Not with --headline, --orders or --peer.")
   private Integer traders;
 
   /** Returns the systems as the load reaches them. */
   List<BenchSystem> reached(List<BenchSystem> systems) {
+    if (traders != null && (traders < 1 || traders > SessionName.MAX_NAMES)) {
+      throw new IllegalArgumentException("--traders must be from 1 to " + SessionName.MAX_NAMES);
+    }
     return traders == null
         ? systems
         : systems.stream().<BenchSystem>map(system -> GatewaySystem.of(system, traders)).toList();

@@ -2,6 +2,7 @@ package io.hotpair.benchmarks.rig;
 
 import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.system.BenchSystem;
+import io.hotpair.benchmarks.system.GatewaySystem;
 import io.hotpair.benchmarks.system.RunningSystem;
 import io.hotpair.benchmarks.system.Scratch;
 import java.util.LinkedHashMap;
@@ -61,7 +62,7 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
         RunningSystem.await(
             "the end of the nodes' warm-up", WARM_TIMEOUT_S, system::isWarm, () -> Tasks.pause(10));
       }
-      return new Saturated(kind.name(), scratch, system);
+      return new Saturated(kind, scratch, system);
     } catch (RuntimeException e) {
       scratch.close();
       throw e;
@@ -69,7 +70,7 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
   }
 
   private final class Saturated implements Contender {
-    private final String name;
+    private final BenchSystem kind;
     private final Scratch scratch;
     private final RunningSystem system;
     private final ClosedLoop loop = new ClosedLoop(options.operations());
@@ -78,8 +79,8 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
     private int connected = 1;
     private Optional<ResourceUse> atLastOutput = Optional.empty();
 
-    Saturated(String name, Scratch scratch, RunningSystem system) {
-      this.name = name;
+    Saturated(BenchSystem kind, Scratch scratch, RunningSystem system) {
+      this.kind = kind;
       this.scratch = scratch;
       this.system = system;
       loop.connect(
@@ -142,8 +143,14 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
         outputs.ifPresent(
             check -> check.check(loop.offered() + 1, loop.offered(), number -> 0, loop::poll));
       }
-      String label = connected == 1 ? "1 session" : connected + " sessions";
-      return new RunResult(name, label, run, figures, List.of(), List.of());
+      return new RunResult(kind.name(), label(), run, figures, List.of(), List.of());
+    }
+
+    private String label() {
+      if (kind instanceof GatewaySystem gateway) {
+        return gateway.users() == 1 ? "1 trader" : gateway.users() + " traders";
+      }
+      return connected == 1 ? "1 session" : connected + " sessions";
     }
 
     /** Runs the load, polls until no more outputs arrive, and returns the time of the last one. */

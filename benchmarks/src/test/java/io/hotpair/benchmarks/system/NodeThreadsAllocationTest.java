@@ -8,6 +8,7 @@ import com.sun.management.ThreadMXBean;
 import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.replica.PairHarness;
 import io.hotpair.testing.StrictListener;
@@ -15,17 +16,19 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import net.openhft.affinity.Affinity;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Measures the allocations of the node threads in a real in-process pair, with the JVM's per-thread
- * counters. The media drivers' own threads are not counted.
+ * counters. A media driver counts unless it has its own threads.
  */
 @Tag("slow")
 @Tag("optimized")
@@ -45,22 +48,34 @@ final class NodeThreadsAllocationTest {
 
   @TempDir private Path directory;
 
+  /** The media driver runs on the measured thread, and the load makes it send bursts. */
+  @Test
+  void shouldAllocateNothingPerOperationInTheDefaultMode() {
+    measure("multicast", "0=127.0.0.1,1=127.0.0.1", settings -> settings.with(Setting.MTU, 1408));
+  }
+
   /** With the second node list, the client cannot reach the primary, so the hot standby relays. */
   @ParameterizedTest
   @ValueSource(strings = {"0=127.0.0.1,1=127.0.0.1", "0=127.0.0.9,1=127.0.0.1"})
   void shouldAllocateNothingPerOperationOnTheThreadsOfTheNodes(String nodesOfClient) {
     int core = Affinity.getAffinity().nextSetBit(0);
+    measure(
+        "unicast",
+        nodesOfClient,
+        settings ->
+            settings
+                .with(Setting.THREADS, "dedicated")
+                .with(Setting.CPU_SENDER, core)); // gives the drivers their own threads
+  }
+
+  private void measure(String channel, String nodesOfClient, UnaryOperator<Settings> mode) {
     try (PairHarness pair =
             new PairHarness(
                     directory,
-                    "unicast",
+                    channel,
                     NODES,
                     PublishingService::new,
-                    settings ->
-                        settings
-                            .with(Setting.THREADS, "dedicated")
-                            .with(Setting.CPU_SENDER, core) // gives the drivers their own threads
-                            .with(Setting.WARM_UP, "failover"))
+                    settings -> mode.apply(settings).with(Setting.WARM_UP, "failover"))
                 .startAll();
         HotpairClient client = connect(pair, nodesOfClient)) {
       await("the pair is fully redundant", client::poll, () -> pair.isWhole() && client.isOpen());

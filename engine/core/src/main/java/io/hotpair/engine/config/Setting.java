@@ -454,7 +454,7 @@ public enum Setting {
       "hotpair.ring.size",
       whole(64, 1 << 20).only(POWER_OF_TWO),
       "8192",
-      "Number of slots in the ring buffer through which records pass inside a node. If "
+      "Number of records that fit in the ring buffer through which they pass inside a node. If "
           + "you do not set it, Hotpair lowers the default until the ring fits in half of the"
           + " off-heap memory."),
   DIGEST_INTERVAL(

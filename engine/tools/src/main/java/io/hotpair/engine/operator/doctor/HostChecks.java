@@ -33,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The checks that need no other host. They leave no files behind. */
 record HostChecks(Setup setup, Kernel kernel) {
+  private static final String OFFLOADS = "UDP offloads";
   private static final int MIN_UNICAST_SEND_BUFFER = 1 << 20;
   private static final int FSYNCS = 9;
   private static final int PAGE = 4096;
@@ -46,7 +47,12 @@ record HostChecks(Setup setup, Kernel kernel) {
       findings.add(
           socketBuffers(SocketLimits.maxReceiveBufferLength(), SocketLimits.maxSendBufferLength()));
       findings.add(portRange());
-      findings.add(offloads(Offloads.test(setup.mtu())));
+      findings.add(
+          setup.settings().get(Setting.DRIVER).equals("external")
+              ? Finding.warn(
+                  OFFLOADS,
+                  "An external media driver does not use them. A busy cluster needs more CPU time.")
+              : offloads(Offloads.test(setup.mtu())));
     }
     findings.add(sharedMemory());
     if (setup.role() != Setup.Role.CLIENT) {
@@ -96,20 +102,24 @@ record HostChecks(Setup setup, Kernel kernel) {
   }
 
   static Finding offloads(Offloads.Result result) {
-    String check = "UDP offloads";
+
     String impact = " A busy cluster needs more CPU time.";
     return switch (result) {
-      case WORKING -> Finding.ok(check, "The kernel sends and receives bursts in one call.");
+      case WORKING ->
+          Finding.ok(OFFLOADS, "On loopback, the kernel sends and receives bursts in one call.");
       case NO_SYSTEM_CALLS ->
           Finding.warn(
-              check,
+              OFFLOADS,
               "They are off." + impact + " They need 64-bit Linux, and JNA's native library.");
       case NO_SEGMENTATION ->
-          Finding.warn(check, "The kernel refuses bursts." + impact + " Use Linux 5.0 or later.");
+          Finding.warn(
+              OFFLOADS, "The kernel refuses bursts." + impact + " Use Linux 5.0 or later.");
       case NO_COALESCING ->
           Finding.warn(
-              check,
-              "The kernel delivers one datagram per call." + impact + " Use Linux 5.0 or later.");
+              OFFLOADS,
+              "On loopback, the kernel delivers one datagram per call."
+                  + impact
+                  + " Use Linux 5.0 or later, and check that 'ethtool -k lo' shows tx-udp-segmentation as on.");
     };
   }
 

@@ -53,6 +53,15 @@ class DoctorCommandTest {
         doctor("--local").out(), "UDP offloads", "sends and receives bursts in one call");
     assertContains(
         HostChecks.offloads(Offloads.Result.NO_SEGMENTATION).toString(), "WARN", "Linux 5.0");
+    assertContains(
+        doctor(
+                "--local",
+                "--set",
+                "hotpair.driver=external",
+                "--set",
+                "hotpair.aeron.dir=" + directory)
+            .out(),
+        "An external media driver does not use them");
   }
 
   @Test

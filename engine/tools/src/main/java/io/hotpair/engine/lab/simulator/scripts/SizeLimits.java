@@ -49,8 +49,8 @@ final class SizeLimits {
    */
   private static final int DEFAULT_LIMIT = 64;
 
-  /** The longest array that an output can point into is the cache of recent outputs. */
-  private static final int RECENT_OUTPUT_BYTES = 1 << 20;
+  /** The longest array that an output can point into holds one record of the maximum length. */
+  private static final int OUTPUT_BYTES = 1 << 17;
 
   /** The width of a row in the tables of timers and owners, which are arrays of longs. */
   private static final int LONGS_PER_ROW = 8;
@@ -77,7 +77,7 @@ final class SizeLimits {
           "PagedLongs.pages[]",
           DEFAULT_LIMIT * LONGS_PER_ROW,
           "OutputRecord.bytes",
-          RECENT_OUTPUT_BYTES);
+          OUTPUT_BYTES);
 
   /**
    * The number of bytes that a snapshot may use for each session. Sessions are a snapshot's largest
