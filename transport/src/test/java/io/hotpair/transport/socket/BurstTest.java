@@ -47,7 +47,8 @@ class BurstTest {
 
   /** Sends a backlog's first burst, and returns its number of datagrams. */
   private int longestAt(Burst burst, long nowNs) {
-    if (!burst.beginsWith(datagram(0), nowNs) && !burst.beginsWith(datagram(0), nowNs)) {
+    burst.beginsWith(datagram(0), nowNs); // the first datagram may leave by itself
+    if (!burst.beginsWith(datagram(0), nowNs)) {
       return 1;
     }
     while (burst.add(datagram(burst.count()))) {
