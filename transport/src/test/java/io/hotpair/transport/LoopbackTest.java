@@ -11,6 +11,7 @@ import io.hotpair.transport.driver.MediaDriverLauncher;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameSamples;
 import io.hotpair.transport.frame.SendResult;
+import io.hotpair.transport.memory.BufferNeed;
 import io.hotpair.transport.message.AnswerWriter;
 import io.hotpair.transport.message.CatchUpPublisher;
 import io.hotpair.transport.message.ControlHandler;
@@ -24,6 +25,7 @@ import io.hotpair.transport.streams.ClientTransport;
 import io.hotpair.transport.streams.SharedStreams;
 import io.hotpair.transport.streams.WatchdogTransport;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -176,9 +178,11 @@ class LoopbackTest {
   @CsvSource({"SUBSCRIBER, 128", "SESSION, 128", "MANY, 512"})
   void shouldWidenTheWindowOnlyForSharedStreams(SharedStreams.Users users, int windowKib) {
     try (Group group = new Group(Topology.Mode.UNICAST, 2)) {
+      group.useMemory(Path.of("/dev/shm"), BufferNeed.ofNode(group.topology));
       TestNode node = new TestNode(group, 0);
+      group.useMemory(null, null);
       Aeron aeron = group.driver("client").aeron();
-      assumeTrue(aeron.context().aeronDirectory().getUsableSpace() > 128 << 20, "needs 128 MiB");
+      assumeTrue(aeron.context().aeronDirectory().getUsableSpace() > 1 << 30, "needs 1 GiB");
       ClientTransport client =
           new ClientTransport(
               SharedStreams.open(aeron, group.topology, "127.0.0.1", group.rejections, users),

@@ -22,7 +22,7 @@ public enum Section {
   SATURATION(
       "bench compare PEERS WORKLOAD --measure saturation",
       "--runs 5 --seconds 10",
-      "--runs 1 --warm-up 60 --seconds 15 --set hotpair.warm.up=failover",
+      "--runs 2 --warm-up 60 --seconds 10 --set hotpair.warm.up=failover",
       "--runs 1 --warm-up 0 --seconds 0.2 --sessions 1,2 --in-flight 16"),
   THROUGHPUT(
       "bench throughput WORKLOAD",

@@ -67,9 +67,6 @@ public final class DriverSettings {
    */
   public static final int WIDE_ANSWER_STREAM = 106;
 
-  /** Both ends choose a wide window only if they have room for three terms of this length. */
-  public static final int AMPLE_TERM_LENGTH = 32 * WIDE_TERM_LENGTH;
-
   /**
    * The ingress term length of a subscriber, 128 KiB. A subscriber sends only its position. The
    * terms cannot be shorter, because the receiver window is half a term and must hold the longest

@@ -31,6 +31,12 @@ public final class StreamBudget {
   /** New clients leave this fraction to connected ones, for reconnections and longer answers. */
   private static final int HEADROOM_DIVISOR = 8;
 
+  /**
+   * Wide windows may take this fraction of the file system. The limit ignores what is free, because
+   * a restarted node opens all answer streams before its clients' ingress streams take their share.
+   */
+  private static final int WIDE_DIVISOR = 32;
+
   private static final long ANSWER_BYTES = BufferNeed.logLength(DriverSettings.ANSWER_TERM_LENGTH);
 
   /** The file system. All values are in bytes. */
@@ -69,6 +75,7 @@ public final class StreamBudget {
     private final int sessionId;
     private final long bytes;
     private boolean isInUse = true;
+    private boolean isWide;
     private boolean mayReturn;
     private boolean isUnmapped;
     private long closedNs;
@@ -111,6 +118,7 @@ public final class StreamBudget {
   private final Total inUse = new Total();
   private final Int2ObjectHashMap<Lease> latestIngress = new Int2ObjectHashMap<>();
   private final List<Lease> closed = new ArrayList<>();
+  private int wideStreams;
   private long capacity;
   private long claimedByOthers;
   private long sampledNs;
@@ -180,6 +188,22 @@ public final class StreamBudget {
     return isGranted ? lease : null;
   }
 
+  /**
+   * Takes the memory for an answer stream with a wide window, or returns null if that is scarce.
+   */
+  public synchronized Lease leaseWide() {
+    int termLength = DriverSettings.WIDE_TERM_LENGTH;
+    boolean isAmple =
+        hasRoom(Pool.ANSWERS, 0, termLength)
+            && (wideStreams + 1) * BufferNeed.logLength(termLength) <= capacity / WIDE_DIVISOR;
+    Lease lease = isAmple ? lease(Pool.ANSWERS, 0, termLength) : null;
+    if (lease != null) {
+      lease.isWide = true;
+      wideStreams++;
+    }
+    return lease;
+  }
+
   private void add(Lease lease) {
     leased.add(lease.pool, lease.bytes);
     inUse.add(lease.pool, lease.bytes);
@@ -217,6 +241,7 @@ public final class StreamBudget {
   private void endUse(Lease lease) {
     if (lease.isInUse) {
       lease.isInUse = false;
+      wideStreams -= lease.isWide ? 1 : 0;
       inUse.add(lease.pool, -lease.bytes);
       publish();
     }

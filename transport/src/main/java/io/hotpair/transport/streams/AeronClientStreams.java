@@ -3,7 +3,6 @@ package io.hotpair.transport.streams;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
-import io.aeron.logbuffer.LogBufferDescriptor;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.channel.ChannelSpec;
 import io.hotpair.transport.channel.Channels;
@@ -14,6 +13,7 @@ import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameSink;
 import io.hotpair.transport.frame.PublicationSink;
 import io.hotpair.transport.frame.Reassembly;
+import java.io.File;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +26,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class AeronClientStreams implements ClientStreams {
   private static final long RESOLVE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+  private static final long MIN_FREE_BYTES = 96 << 20;
+  private static final long ROOMY_BYTES = 1 << 30;
 
   private final Opener opener;
   private final Channels channels;
@@ -95,10 +97,15 @@ final class AeronClientStreams implements ClientStreams {
     }
   }
 
-  /** A client has no budget, and a write to a page without memory would crash it. */
+  /**
+   * A client has no budget, and a write to a page without memory would crash it. The other drivers'
+   * unwritten buffers count as free, so a small file system must be nearly empty.
+   */
   private static boolean isMemoryAmple(Aeron aeron) {
-    return aeron.context().aeronDirectory().getUsableSpace()
-        >= (long) LogBufferDescriptor.PARTITION_COUNT * DriverSettings.AMPLE_TERM_LENGTH;
+    File directory = aeron.context().aeronDirectory();
+    long free = directory.getUsableSpace();
+    return free >= ROOMY_BYTES
+        || free >= Math.max(MIN_FREE_BYTES, directory.getTotalSpace() / 8 * 7);
   }
 
   @Override

@@ -105,9 +105,14 @@ final class AnswerStream {
     if (System.nanoTime() - retryNs < 0) {
       return false;
     }
-    int length = spec.termLength() > termLength && isMemoryAmple() ? spec.termLength() : termLength;
+    int length = termLength;
     if (budget != null) {
-      lease = budget.lease(StreamBudget.Pool.ANSWERS, 0, length);
+      lease = spec.termLength() > termLength ? budget.leaseWide() : null;
+      if (lease != null) {
+        length = DriverSettings.WIDE_TERM_LENGTH;
+      } else {
+        lease = budget.lease(StreamBudget.Pool.ANSWERS, 0, termLength);
+      }
       lacksMemory = lease == null;
       if (lacksMemory) {
         retryNs = System.nanoTime() + RETRY_NS;
@@ -117,12 +122,6 @@ final class AnswerStream {
     ChannelSpec sized = length == spec.termLength() ? spec : spec.withTerms(length);
     registrationId = aeron.asyncAddExclusivePublication(sized.channel(), sized.streamId());
     return true;
-  }
-
-  /** A wider window than the payloads need must not take the memory for further clients. */
-  private boolean isMemoryAmple() {
-    return budget == null
-        || budget.hasRoom(StreamBudget.Pool.ANSWERS, 0, DriverSettings.AMPLE_TERM_LENGTH);
   }
 
   /**

@@ -65,6 +65,38 @@ class StreamBudgetTest implements StreamBudget.Memory {
     assertEquals(sessions, accepted);
   }
 
+  /** A restarted node opens all answer streams before any ingress stream. */
+  @ParameterizedTest
+  @CsvSource({"64, 3", "128, 12", "256, 41", "512, 99"})
+  void shouldTakeTheSameWideClientsAfterARestart(long mebibytes, int sessions) {
+    capacity = mebibytes << 20;
+    int accepted = 0;
+    while (budget.lease(Pool.INGRESS, accepted, TERM) != null
+        && leaseAnswers() != null
+        && !budget.isFull()) {
+      accepted++;
+    }
+    assertEquals(sessions, accepted);
+
+    budget = budgetOf(BufferNeed.ofNode(TOPOLOGY));
+    for (int i = 0; i < sessions; i++) {
+      assertNotNull(leaseAnswers());
+    }
+    assertTrue(fill(Pool.INGRESS, TERM).size() >= sessions);
+  }
+
+  private Lease leaseAnswers() {
+    Lease wide = budget.leaseWide();
+    return wide != null ? wide : budget.lease(Pool.ANSWERS, 0, SHORT_TERM);
+  }
+
+  @Test
+  void shouldWidenAnotherStreamWhenOneHasClosed() {
+    capacity = 128 << 20;
+    budget.release(budget.leaseWide(), null);
+    assertNotNull(budget.leaseWide());
+  }
+
   @ParameterizedTest
   @CsvSource({"INGRESS, 64", "INGRESS, 1024", "INGRESS, 16384", "ANSWERS, 256", "ANSWERS, 16384"})
   void shouldKeepThePeersReserves(Pool pool, int termKib) {

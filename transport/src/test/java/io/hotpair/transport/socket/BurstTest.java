@@ -106,7 +106,7 @@ class BurstTest {
   void shouldNotPauseForOneBadMoment() {
     Burst burst = burstOf("a");
     for (int round = 0; round < 2; round++) {
-      long nowNs = round * 5 * Burst.GROWTH_INTERVAL_NS;
+      long nowNs = round * 5L * Burst.GROWTH_INTERVAL_NS;
       while (longestAt(burst, nowNs) > 1) {
         burst.onLoss(nowNs);
       }
