@@ -41,12 +41,6 @@ final class NodeThreadsAllocationTest {
   // Aeron's client and driver periodically check files and timers, regardless of the load.
   private static final double MOST_BYTES_PER_OPERATION = 0.1;
 
-  /**
-   * Aeron's pollers allocate iterators in each duty cycle, and the JDK's selector boxes
-   * descriptors.
-   */
-  private static final double MOST_BYTES_WITH_DRIVER = 2;
-
   private final UnsafeBuffer operation = new UnsafeBuffer(new byte[512]);
   private final OperationSource workload = Workload.of(SIZE, 1);
   private long answers;
@@ -56,12 +50,8 @@ final class NodeThreadsAllocationTest {
 
   /** The media driver runs on the measured thread, and the load makes it send bursts. */
   @Test
-  void shouldAllocateLittleInTheDefaultMode() {
-    measure(
-        "multicast",
-        "0=127.0.0.1,1=127.0.0.1",
-        MOST_BYTES_WITH_DRIVER,
-        settings -> settings.with(Setting.MTU, 1408));
+  void shouldAllocateNothingPerOperationInTheDefaultMode() {
+    measure("multicast", "0=127.0.0.1,1=127.0.0.1", settings -> settings.with(Setting.MTU, 1408));
   }
 
   /** With the second node list, the client cannot reach the primary, so the hot standby relays. */
@@ -72,15 +62,13 @@ final class NodeThreadsAllocationTest {
     measure(
         "unicast",
         nodesOfClient,
-        MOST_BYTES_PER_OPERATION,
         settings ->
             settings
                 .with(Setting.THREADS, "dedicated")
                 .with(Setting.CPU_SENDER, core)); // gives the drivers their own threads
   }
 
-  private void measure(
-      String channel, String nodesOfClient, double mostBytes, UnaryOperator<Settings> mode) {
+  private void measure(String channel, String nodesOfClient, UnaryOperator<Settings> mode) {
     try (PairHarness pair =
             new PairHarness(
                     directory,
@@ -94,14 +82,15 @@ final class NodeThreadsAllocationTest {
       double least = Double.MAX_VALUE;
       // Repeat until a window is undisturbed. Uncompiled code may allocate, and so do the catch-up
       // requests of a standby that had no core for a while.
-      for (int i = 1; i <= MOST_WINDOWS && least >= mostBytes; i++) {
+      for (int i = 1; i <= MOST_WINDOWS && least >= MOST_BYTES_PER_OPERATION; i++) {
         long before = allocated();
         drive(client, WINDOW);
         least = Math.min(least, (allocated() - before) / (double) WINDOW / NODES);
         assertEquals((long) i * WINDOW, answers);
       }
       await("every output", client::poll, () -> outputs == answers);
-      assertTrue(least < mostBytes, "bytes per operation on the nodes' threads: " + least);
+      assertTrue(
+          least < MOST_BYTES_PER_OPERATION, "bytes per operation on the nodes' threads: " + least);
     }
   }
 

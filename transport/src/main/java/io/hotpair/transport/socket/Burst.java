@@ -56,7 +56,7 @@ final class Burst {
   /** The number of datagrams in the longest burst since the last loss. */
   private int longestSent;
 
-  /** Whether the shortest bursts were lost, and no longer ones have arrived since. */
+  /** True from a loss of the shortest bursts until the limit is {@link #TRUSTED_LIMIT}. */
   private boolean isSuspect;
 
   Burst(Stream stream, int mtuLength, long nowNs) {
