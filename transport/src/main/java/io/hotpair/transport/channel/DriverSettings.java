@@ -197,10 +197,10 @@ public final class DriverSettings {
   public static final int COUNTERS_LENGTH = 1 << 20;
 
   /**
-   * The counters buffer grows only if this much shared memory is free. With less, memory limits the
-   * number of clients before {@link #COUNTERS_LENGTH} does.
+   * This much free shared memory is ample. The counters buffer grows only then. With less, memory
+   * limits the number of clients before {@link #COUNTERS_LENGTH} does.
    */
-  private static final long ROOMY_BYTES = 1L << 30;
+  public static final long ROOMY_BYTES = 1L << 30;
 
   /**
    * The free space below which a driver warns about each new buffer, 8 MiB. Aeron's default of 160

@@ -27,7 +27,6 @@ import org.jspecify.annotations.NullMarked;
 final class AeronClientStreams implements ClientStreams {
   private static final long RESOLVE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
   private static final long MIN_FREE_BYTES = 96 << 20;
-  private static final long ROOMY_BYTES = 1 << 30;
 
   private final Opener opener;
   private final Channels channels;
@@ -104,7 +103,7 @@ final class AeronClientStreams implements ClientStreams {
   private static boolean isMemoryAmple(Aeron aeron) {
     File directory = aeron.context().aeronDirectory();
     long free = directory.getUsableSpace();
-    return free >= ROOMY_BYTES
+    return free >= DriverSettings.ROOMY_BYTES
         || free >= Math.max(MIN_FREE_BYTES, directory.getTotalSpace() / 8 * 7);
   }
 

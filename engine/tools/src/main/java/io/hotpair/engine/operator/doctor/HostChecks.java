@@ -102,7 +102,6 @@ record HostChecks(Setup setup, Kernel kernel) {
   }
 
   static Finding offloads(Offloads.Result result) {
-
     String impact = " A busy cluster needs more CPU time.";
     return switch (result) {
       case WORKING ->

@@ -35,7 +35,6 @@ import org.jspecify.annotations.Nullable;
  * with the same message. Buffers are valid only during a call. Used on the sequencing thread.
  */
 public final class IngressFeed {
-
   /**
    * The maximum number of pending operations that a new primary sequences in one batch. A batch's
    * answers are sent before the next batch starts. The primary's code is still cold after a
