@@ -219,7 +219,8 @@ class BurstsTest {
 
     transferAll();
 
-    assertTrue(Collections.max(bursts) > 1);
+    int lost = bursts.stream().filter(count -> count > 1).mapToInt(count -> count).sum();
+    assertTrue(lost > 0 && lost < MESSAGES / 5, lost + " datagrams were lost");
   }
 
   @Test
