@@ -1,9 +1,11 @@
 package io.hotpair.engine.kernel.node.ring;
 
+import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.journal.sbe.RecordKind;
 import java.util.Arrays;
 import org.agrona.collections.Hashing;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells whether the response to a client's request is still to come from a slot of the ring. A
@@ -38,19 +40,25 @@ public final class WaitingRequests {
 
   /** Returns whether an operation, or a request to resend its answer, is in the ring. */
   public boolean hasOperation(long sessionId, long clientSequence) {
-    return has(sessionId, clientSequence, false);
+    return has(sessionId, clientSequence, RecordKind.OPERATION, null);
   }
 
   /** Returns whether a session's opening, its refusal or a probe is in the ring. */
   public boolean hasOpening(long sessionId) {
-    return has(sessionId, 0, false);
+    return has(sessionId, 0, RecordKind.OPERATION, null);
   }
 
   public boolean hasQuery(long sessionId, long number) {
-    return has(sessionId, number, true);
+    return has(sessionId, number, RecordKind.QUERY, null);
   }
 
-  private boolean has(long sessionId, long number, boolean isQuery) {
+  /** Returns whether an equal request about a session's name is in the ring. */
+  public boolean hasName(long sessionId, NameRequest request) {
+    return has(sessionId, request.lastApplied(), RecordKind.SESSION_NAME, request);
+  }
+
+  private boolean has(
+      long sessionId, long number, RecordKind numbering, @Nullable NameRequest name) {
     long applied = ring.applied().get();
     indexAfter(applied);
     for (int probe = 0; probe < PROBES; probe++) {
@@ -59,12 +67,22 @@ public final class WaitingRequests {
       if (position > applied
           && slot.sessionId() == sessionId
           && numberAt(position) == number
-          && (slot.kind() == RecordKind.QUERY) == isQuery
-          && isAnswered(position)) {
+          && numberingOf(slot) == numbering
+          && isAnswered(position)
+          && (name == null
+              || name.equals(NameRequest.decode(slot.buffer(), slot.offset(), slot.length())))) {
         return true;
       }
     }
     return false;
+  }
+
+  /** Queries and names have their own numbers. An opening counts as operation 0. */
+  private static RecordKind numberingOf(RingSlot slot) {
+    RecordKind kind = slot.kind();
+    return kind == RecordKind.QUERY || kind == RecordKind.SESSION_NAME
+        ? kind
+        : RecordKind.OPERATION;
   }
 
   private void indexAfter(long applied) {
@@ -91,6 +109,7 @@ public final class WaitingRequests {
       case UNSEQUENCED, SEQUENCED, JOURNALED ->
           (kind == RecordKind.OPERATION && slot.indexOf(position) < slot.count())
               || kind == RecordKind.SESSION_OPEN
+              || kind == RecordKind.SESSION_NAME
               || kind == RecordKind.QUERY;
       case REPLAYED, SNAPSHOT, DROPPED, MOVED -> false;
     };

@@ -360,7 +360,7 @@ public final class IngressFeed {
       relay.onSessionName(sessionId, buffer, offset, length);
       return true;
     }
-    return publisher.sessionName(sessionId, request);
+    return waiting.hasName(sessionId, request) || publisher.sessionName(sessionId, request);
   }
 
   /** Handles a keep-alive message. Returns whether the session exists. */

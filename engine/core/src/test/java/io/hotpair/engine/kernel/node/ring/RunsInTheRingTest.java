@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.journal.record.RunCursor;
+import io.hotpair.journal.sbe.NameAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -58,6 +60,21 @@ class RunsInTheRingTest {
             .filter(it -> waiting.hasOperation(SESSION, it))
             .boxed()
             .toList());
+  }
+
+  @Test
+  void shouldFindOnlyAnEqualNameRequestThatAwaitsItsReply() {
+    WaitingRequests waiting = new WaitingRequests(ring);
+    NameRequest request = new NameRequest(NameAction.OPEN, "desk", 0, SESSION, 0);
+    publisher.operations(ClientBatch.of(SESSION + 1, 1, 3), Integer.MAX_VALUE);
+    publisher.sessionName(SESSION, request);
+
+    assertTrue(waiting.hasName(SESSION, request));
+    assertFalse(waiting.hasName(SESSION, new NameRequest(NameAction.OPEN, "desk", 4, SESSION, 0)));
+    assertFalse(waiting.hasName(SESSION + 1, request));
+    assertFalse(waiting.hasOpening(SESSION));
+    ring.applied().set(ring.lastPublished());
+    assertFalse(waiting.hasName(SESSION, request));
   }
 
   /** The ring stays full, so each freed position is written again at once. */
