@@ -15,6 +15,8 @@
     <module.name>io.hotpair.benchmarks</module.name>
     <!-- This module has no API, and the Javadoc plugin cannot read Ratis's jars. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <!-- A whole cluster in one JVM has descriptors above 127, which the JDK's selector would box. -->
+    <test.options>-XX:AutoBoxCacheMax=8192</test.options>
   </properties>
 
   <dependencies>

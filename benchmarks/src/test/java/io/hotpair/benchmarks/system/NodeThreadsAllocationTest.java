@@ -35,7 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class NodeThreadsAllocationTest {
   private static final int SIZE = 100;
   private static final int WINDOW = 30_000;
-  private static final int MOST_WINDOWS = 40;
+  // A driver's turn handles many operations, so C2 reaches its loops after about 60 windows.
+  private static final int MOST_WINDOWS = 200;
   private static final int NODES = 2;
   private static final List<String> THREADS = List.of("hotpair-sequencing", "hotpair-apply");
   // Aeron's client and driver periodically check files and timers, regardless of the load.
