@@ -112,6 +112,8 @@ record SectionLayout(String title, String method, List<Row> rows) {
             SATURATED_RATE,
             Row.of("Nodes' CPU time per 100,000 operations, ms", "nodes CPU ms/100k")
                 .at("1 session"),
+            Row.of("CPU time of all processes per 100,000 operations, ms", "machine CPU ms/100k")
+                .at("1 session"),
             NETWORK.at("1 session"),
             DISK.at("1 session"),
             Row.of("Answers per second, 16 sessions", "answers/s").at("16 sessions"),
