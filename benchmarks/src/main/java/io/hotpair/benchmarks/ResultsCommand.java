@@ -59,8 +59,8 @@ final class ResultsCommand implements Callable<Integer> {
   @Option(
       names = "--profile",
       description =
-          "'full' takes hours. 'short' takes about an"
-              + " hour. 'smoke' only tests the commands. Default: ${DEFAULT-VALUE}.",
+          "'full' takes hours. 'short' takes 90"
+              + " minutes. 'smoke' only tests the commands. Default: ${DEFAULT-VALUE}.",
       defaultValue = "full")
   private Profile profile;
 
