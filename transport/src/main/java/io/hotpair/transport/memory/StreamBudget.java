@@ -39,6 +39,8 @@ public final class StreamBudget {
 
   private static final long ANSWER_BYTES = BufferNeed.logLength(DriverSettings.ANSWER_TERM_LENGTH);
 
+  private static final long WIDE_BYTES = BufferNeed.logLength(DriverSettings.WIDE_TERM_LENGTH);
+
   /** The file system. All values are in bytes. */
   interface Memory {
     /** Returns the space for all of the host's drivers. */
@@ -195,7 +197,8 @@ public final class StreamBudget {
     int termLength = DriverSettings.WIDE_TERM_LENGTH;
     boolean isAmple =
         hasRoom(Pool.ANSWERS, 0, termLength)
-            && (wideStreams + 1) * BufferNeed.logLength(termLength) <= capacity / WIDE_DIVISOR;
+            && (wideStreams + 1) * WIDE_BYTES <= capacity / WIDE_DIVISOR
+            && leased.ofClients() + ANSWER_BYTES <= clientLimit(false);
     Lease lease = isAmple ? lease(Pool.ANSWERS, 0, termLength) : null;
     if (lease != null) {
       lease.isWide = true;
@@ -284,8 +287,10 @@ public final class StreamBudget {
 
   private long clientLimit(boolean isConnected) {
     long left = capacity - claimedByOthers - claimWithoutClients();
-    return Math.max(
-        reserves.clients(capacity), isConnected ? left : left - left / HEADROOM_DIVISOR);
+    // Wide windows come out of the headroom, so a restart that widens streams excludes no client.
+    long headroom =
+        Math.max(0, left / HEADROOM_DIVISOR - wideStreams * (WIDE_BYTES - ANSWER_BYTES));
+    return Math.max(reserves.clients(capacity), isConnected ? left : left - headroom);
   }
 
   private long claim() {

@@ -67,7 +67,7 @@ class StreamBudgetTest implements StreamBudget.Memory {
 
   /** A restarted node opens all answer streams before any ingress stream. */
   @ParameterizedTest
-  @CsvSource({"64, 3", "128, 12", "256, 41", "512, 99"})
+  @CsvSource({"64, 3", "128, 13", "256, 43", "512, 102"})
   void shouldTakeTheSameWideClientsAfterARestart(long mebibytes, int sessions) {
     capacity = mebibytes << 20;
     int accepted = 0;
@@ -95,6 +95,14 @@ class StreamBudgetTest implements StreamBudget.Memory {
     capacity = 128 << 20;
     budget.release(budget.leaseWide(), null);
     assertNotNull(budget.leaseWide());
+  }
+
+  @Test
+  void shouldLeaveTheHeadroomWhenClosedWideStreamsLinger() {
+    for (Lease wide = budget.leaseWide(); wide != null; wide = budget.leaseWide()) {
+      budget.release(wide, null);
+    }
+    assertTrue(fill(Pool.ANSWERS, 2 * SHORT_TERM).size() >= 10);
   }
 
   @ParameterizedTest
