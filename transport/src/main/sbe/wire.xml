@@ -12,8 +12,8 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.hotpair.transport.sbe"
                    id="102"
-                   version="8"
-                   semanticVersion="8.0"
+                   version="9"
+                   semanticVersion="9.0"
                    byteOrder="littleEndian">
   <types>
     <composite name="messageHeader">
@@ -434,5 +434,10 @@
     <field name="nodeId" id="1" type="int32"/>
     <field name="sessionId" id="2" type="int64"/>
     <field name="isWanted" id="3" type="uint8" description="1 if the client is silent, or 0 if its messages arrive directly."/>
+  </sbe:message>
+
+  <sbe:message name="Forced" id="10794" sinceVersion="9" description="Node to all nodes, on the catch-up stream, from rules version 10: the process has forced durability, and commits only what the primary has acked.">
+    <field name="nodeId" id="1" type="int32"/>
+    <field name="incarnation" id="2" type="int64"/>
   </sbe:message>
 </sbe:messageSchema>

@@ -143,20 +143,22 @@ public final class FrameCheck {
   }
 
   /**
-   * Marks a frame as version 6 if its message has not changed since, because builds of version 5
-   * drop frames of later versions. A frame's version therefore does not identify the sender's
-   * build.
+   * Marks a frame with the oldest version from 6 on that has its layout, because a build drops
+   * frames that are two versions ahead of it. A frame's version therefore does not identify the
+   * sender's build.
    *
    * @param frame has its header at index 0.
    */
   public static void markCompatible(MutableDirectBuffer frame) {
-    int version = ReleasedLayout.COMPATIBLE;
     ReleasedLayout layout =
-        ReleasedLayout.of(version, uint16(frame, MessageHeaderDecoder.templateIdEncodingOffset()));
+        ReleasedLayout.of(
+            ReleasedLayout.NEWEST, uint16(frame, MessageHeaderDecoder.templateIdEncodingOffset()));
     int length = uint16(frame, MessageHeaderDecoder.blockLengthEncodingOffset());
-    if (layout != null && layout.blockLength(version) == length) {
+    if (layout != null && layout.blockLength(ReleasedLayout.NEWEST) == length) {
       frame.putShort(
-          MessageHeaderDecoder.versionEncodingOffset(), (short) version, ByteOrder.LITTLE_ENDIAN);
+          MessageHeaderDecoder.versionEncodingOffset(),
+          (short) layout.sentVersion(),
+          ByteOrder.LITTLE_ENDIAN);
     }
   }
 

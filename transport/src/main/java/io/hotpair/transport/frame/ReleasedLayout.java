@@ -1,7 +1,7 @@
 package io.hotpair.transport.frame;
 
 /**
- * The size of each message in versions 5 to 7 of the wire protocol. The generated decoders know
+ * The size of each message in versions 5 to 8 of the wire protocol. The generated decoders know
  * only the current sizes, and they read every field of a frame's version without looking at the
  * frame's block length. These values are released and never change.
  */
@@ -33,16 +33,18 @@ enum ReleasedLayout {
   FOLLOW(6425, 48, 48, 0, 3),
   QUERY(6682, 25, 25, 0, 1),
   SESSION_NAME(6939, 8, 8, 0, 1),
-  SESSION_CHECK(7196, 0, 12, 0, 1),
-  OFFER_BATCH(7453, 0, 16, 0, 1),
+  SESSION_CHECK(7196, 6, 12, 1),
+  OFFER_BATCH(7453, 6, 16, 1),
   ANSWER(7710, 29, 29, 0, 1),
-  ANSWER_BATCH(7967, 0, 28, 0, 1),
-  PAUSE(8224, 0, 0, 9, 0, 0),
+  ANSWER_BATCH(7967, 6, 28, 1),
+  PAUSE(8224, 7, 9, 0),
+  CONFIRM(8481, 8, 40, 0),
+  POSITION_QUERY(8738, 8, 33, 2),
   RELAYED(10280, 8, 8, 0, 1),
   RELAY_REQUEST(10537, 13, 13, 0, 0);
 
   static final int OLDEST = 5;
-  static final int NEWEST = 7;
+  static final int NEWEST = 8;
 
   /** The newest version that a build of the oldest version accepts. */
   static final int COMPATIBLE = OLDEST + 1;
@@ -61,13 +63,13 @@ enum ReleasedLayout {
 
   final int templateId;
 
-  /** Is 0 if version 5 has no such message. */
+  /** The first of these versions that has the message. */
+  private final int since;
+
   private final int blockLength5;
 
-  /** Is 0 if version 6 has no such message. */
-  private final int blockLength6;
-
-  private final int blockLength7;
+  /** The block length from version 6 on. */
+  private final int laterBlockLength;
 
   /** The length of one entry of the repeating group, or 0 without a group. */
   final int entryLength;
@@ -75,33 +77,39 @@ enum ReleasedLayout {
   /** The number of variable-length fields. */
   final int dataFields;
 
-  /** Declares a message that version 7 did not change. */
+  /** Declares a message that version 5 has. */
   ReleasedLayout(
-      int templateId, int blockLength5, int blockLength6, int entryLength, int dataFields) {
-    this(templateId, blockLength5, blockLength6, blockLength6, entryLength, dataFields);
+      int templateId, int blockLength5, int laterBlockLength, int entryLength, int dataFields) {
+    this(templateId, OLDEST, blockLength5, laterBlockLength, entryLength, dataFields);
+  }
+
+  /** Declares a message that a later version has added. */
+  ReleasedLayout(int templateId, int since, int blockLength, int dataFields) {
+    this(templateId, since, 0, blockLength, 0, dataFields);
   }
 
   ReleasedLayout(
       int templateId,
+      int since,
       int blockLength5,
-      int blockLength6,
-      int blockLength7,
+      int laterBlockLength,
       int entryLength,
       int dataFields) {
     this.templateId = templateId;
+    this.since = since;
     this.blockLength5 = blockLength5;
-    this.blockLength6 = blockLength6;
-    this.blockLength7 = blockLength7;
+    this.laterBlockLength = laterBlockLength;
     this.entryLength = entryLength;
     this.dataFields = dataFields;
   }
 
   int blockLength(int version) {
-    return switch (version) {
-      case 5 -> blockLength5;
-      case 6 -> blockLength6;
-      default -> blockLength7;
-    };
+    return version == OLDEST ? blockLength5 : laterBlockLength;
+  }
+
+  /** Returns the version with which the message is sent. */
+  int sentVersion() {
+    return Math.max(since, COMPATIBLE);
   }
 
   /** Returns null if the version has no such message. */
@@ -109,6 +117,6 @@ enum ReleasedLayout {
     int step = templateId / TEMPLATE_STEP;
     ReleasedLayout layout =
         templateId % TEMPLATE_STEP == 0 && step < BY_STEP.length ? BY_STEP[step] : null;
-    return layout == null || layout.blockLength(version) == 0 ? null : layout;
+    return layout == null || version < layout.since ? null : layout;
   }
 }

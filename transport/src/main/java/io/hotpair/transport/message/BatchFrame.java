@@ -22,6 +22,8 @@ final class BatchFrame {
   /** A longer operation or answer gets its own frame. */
   static final int MAX_PAYLOAD_LENGTH = 1024;
 
+  static final int FIRST_VERSION_OF_LONG_BATCHES = 7;
+
   /** A frame of this length fills one datagram at the default MTU, with a signature. */
   private static final int SHORT_LENGTH = 1344;
 
@@ -62,8 +64,8 @@ final class BatchFrame {
   }
 
   /**
-   * Lets frames grow to the stream's datagram size, and sends them as the current wire version.
-   * Call this only if every receiver has that version.
+   * Lets frames grow to the stream's datagram size, and marks them with the wire version that has
+   * added long batches. Call this only if every receiver has that version.
    */
   void fillDatagrams() {
     if (!isLong) {
@@ -72,7 +74,7 @@ final class BatchFrame {
           Arrays.copyOf(
               bytes, Math.max(SHORT_LENGTH, Math.min(MAX_LENGTH, sink.maxPayloadLength())));
       buffer.wrap(bytes);
-      putUint16(MessageHeaderEncoder.versionEncodingOffset(), MessageHeaderEncoder.SCHEMA_VERSION);
+      putUint16(MessageHeaderEncoder.versionEncodingOffset(), FIRST_VERSION_OF_LONG_BATCHES);
     }
   }
 

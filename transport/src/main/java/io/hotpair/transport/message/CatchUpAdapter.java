@@ -6,6 +6,7 @@ import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameCheck;
 import io.hotpair.transport.frame.FrameRejections;
 import io.hotpair.transport.sbe.CatchUpDecoder;
+import io.hotpair.transport.sbe.ForcedDecoder;
 import io.hotpair.transport.sbe.RelayRequestDecoder;
 import io.hotpair.transport.sbe.RelayedDecoder;
 import io.hotpair.transport.sbe.SnapshotChunkDecoder;
@@ -13,8 +14,8 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
 /**
- * Decodes the catch-up stream, which carries records, snapshot chunks and relayed client messages.
- * Invalid frames are counted and dropped. Use it only on the polling thread.
+ * Decodes the catch-up stream, which carries records, snapshot chunks, relayed client messages and
+ * durability reports. Invalid frames are counted and dropped. Use it only on the polling thread.
  */
 public final class CatchUpAdapter extends MessageAdapter {
   private final CatchUpHandler handler;
@@ -22,6 +23,7 @@ public final class CatchUpAdapter extends MessageAdapter {
   private final SnapshotChunkDecoder chunk = new SnapshotChunkDecoder();
   private final RelayedDecoder relayed = new RelayedDecoder();
   private final RelayRequestDecoder request = new RelayRequestDecoder();
+  private final ForcedDecoder forced = new ForcedDecoder();
 
   public CatchUpAdapter(CatchUpHandler handler, FrameRejections rejections, ClusterId cluster) {
     super(rejections, cluster);
@@ -46,6 +48,7 @@ public final class CatchUpAdapter extends MessageAdapter {
       case SnapshotChunkDecoder.TEMPLATE_ID -> onSnapshotChunk(buffer, offset, length);
       case RelayedDecoder.TEMPLATE_ID -> action = onRelayed(buffer, offset, length);
       case RelayRequestDecoder.TEMPLATE_ID -> onRelayRequest(buffer, offset, length);
+      case ForcedDecoder.TEMPLATE_ID -> onForced(buffer, offset, length);
       default -> check.unknownTemplate(templateId);
     }
     return action;
@@ -79,6 +82,16 @@ public final class CatchUpAdapter extends MessageAdapter {
     request.wrap(buffer, offset + FrameCheck.HEADER_LENGTH, check.blockLength(), check.version());
     if (check.node(request.nodeId())) {
       handler.onRelayRequest(request.nodeId(), request.sessionId(), request.isWanted() != 0);
+    }
+  }
+
+  private void onForced(DirectBuffer buffer, int offset, int length) {
+    if (!check.block(length, ForcedDecoder.BLOCK_LENGTH)) {
+      return;
+    }
+    forced.wrap(buffer, offset + FrameCheck.HEADER_LENGTH, check.blockLength(), check.version());
+    if (check.node(forced.nodeId())) {
+      handler.onForced(forced.nodeId(), forced.incarnation());
     }
   }
 

@@ -76,4 +76,10 @@ public interface CatchUpHandler {
    * @param isWanted true to start, false to stop.
    */
   default void onRelayRequest(int nodeId, long sessionId, boolean isWanted) {}
+
+  /**
+   * Handles a process's report that it has forced durability. The default implementation ignores
+   * the report.
+   */
+  default void onForced(int nodeId, long incarnation) {}
 }

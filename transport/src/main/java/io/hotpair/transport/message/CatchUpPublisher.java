@@ -4,6 +4,7 @@ import io.hotpair.transport.frame.FrameCheck;
 import io.hotpair.transport.frame.FrameSink;
 import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.sbe.CatchUpEncoder;
+import io.hotpair.transport.sbe.ForcedEncoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import io.hotpair.transport.sbe.RelayRequestEncoder;
 import io.hotpair.transport.sbe.SnapshotChunkEncoder;
@@ -29,6 +30,9 @@ public final class CatchUpPublisher implements AutoCloseable {
   private static final int REQUEST_LENGTH =
       MessageHeaderEncoder.ENCODED_LENGTH + RelayRequestEncoder.BLOCK_LENGTH;
 
+  private static final int FORCED_LENGTH =
+      MessageHeaderEncoder.ENCODED_LENGTH + ForcedEncoder.BLOCK_LENGTH;
+
   private final FrameSink sink;
   private final UnsafeBuffer prefix = new UnsafeBuffer(new byte[PREFIX_LENGTH]);
   private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -37,6 +41,8 @@ public final class CatchUpPublisher implements AutoCloseable {
   private final SnapshotChunkEncoder chunk = new SnapshotChunkEncoder();
   private final UnsafeBuffer requestFrame = new UnsafeBuffer(new byte[REQUEST_LENGTH]);
   private final RelayRequestEncoder request = new RelayRequestEncoder();
+  private final UnsafeBuffer forcedFrame = new UnsafeBuffer(new byte[FORCED_LENGTH]);
+  private final ForcedEncoder forced = new ForcedEncoder();
   private final RelaySink relaySink;
   private final IngressPublisher relay;
 
@@ -138,6 +144,12 @@ public final class CatchUpPublisher implements AutoCloseable {
         .isWanted((short) (isWanted ? 1 : 0));
     FrameCheck.markCompatible(requestFrame);
     return sink.offer(requestFrame, 0, REQUEST_LENGTH);
+  }
+
+  /** Reports that a process has forced durability. Only nodes of wire version 9 can read this. */
+  public SendResult forced(int nodeId, long incarnation) {
+    forced.wrapAndApplyHeader(forcedFrame, 0, header).nodeId(nodeId).incarnation(incarnation);
+    return sink.offer(forcedFrame, 0, FORCED_LENGTH);
   }
 
   /** Returns how many bytes may be in flight. A receiver drops what is further ahead. */

@@ -9,7 +9,6 @@ import org.agrona.collections.Long2LongHashMap;
 final class OfferBatches {
   private static final int MAX_SPLIT = 4096;
   private static final long NONE = 0;
-  private static final int FIRST_VERSION_OF_LONG_BATCHES = 7;
 
   private final OfferBatchDecoder batch = new OfferBatchDecoder();
   private final Recipients recipients;
@@ -42,7 +41,7 @@ final class OfferBatches {
     if (!check.field(number > 0 && count > 0)) {
       return true;
     }
-    boolean isLong = check.version() >= FIRST_VERSION_OF_LONG_BATCHES;
+    boolean isLong = check.version() >= BatchFrame.FIRST_VERSION_OF_LONG_BATCHES;
     recipients.onBatch(sessionId, isLong ? Recipients.Batches.LONG : Recipients.Batches.SHORT);
     long first = split.isEmpty() ? NONE : split.remove(sessionId);
     for (; number < first && count > 0; number++, count--) {

@@ -36,7 +36,9 @@ public final class InboundStream {
   /** When the driver last had an image of this stream, or was asked to create one. */
   long activeNs;
 
-  /** Whether the driver's image is full, because its subscriber does not read it. */
+  /**
+   * Whether the sender has outrun the driver's image, as it does if the subscriber does not read.
+   */
   boolean isUnread;
 
   final RepairRequests repairs;

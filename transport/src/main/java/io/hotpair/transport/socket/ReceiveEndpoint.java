@@ -271,9 +271,9 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
       }
     }
     Insertion result = insert(stream, header, buffer, source);
-    if (header.streamId() == StreamKind.CONTROL.streamId()) {
-      followControl(result, stream, header, buffer, source);
-    } else if (result == Insertion.STORED
+    follow(result, stream, header, buffer, source);
+    if (result == Insertion.STORED
+        && header.streamId() != StreamKind.CONTROL.streamId()
         && stream.repairs.onDatagram(stream.position(datagram), length, clock.nanoTime())) {
       warnings.onLargeDatagramsLost(source, stream.mtuLength());
     }
@@ -298,10 +298,11 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
   }
 
   /**
-   * Returns to the newest control messages after an outage (N2). Aeron would ignore the sender
-   * until the image has timed out and been removed, which takes almost two seconds.
+   * Returns to a stream after its sender's pause or an outage (N2). Aeron would ignore the sender
+   * until the timed-out image has been removed, which takes most of a second. That wait remains for
+   * a stream that has outrun its subscriber, whose unread images would pile up.
    */
-  private void followControl(
+  private void follow(
       Insertion result,
       InboundStream stream,
       DataHeaderFlyweight header,
@@ -312,6 +313,9 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
     } else if (result == Insertion.NO_IMAGE && !stream.isUnread) {
       dispatcher().removeCoolDown(header.sessionId(), header.streamId());
       insert(stream, header, buffer, source); // requests a setup frame
+    } else if (result == Insertion.TOO_FAR_AHEAD
+        && header.streamId() != StreamKind.CONTROL.streamId()) {
+      stream.isUnread = true;
     } else if (result == Insertion.TOO_FAR_AHEAD && header.frameLength() > 0) {
       // The driver pads the gap before the heartbeat, which moves the image's window.
       stream.toHeartbeatAhead(datagram, header);

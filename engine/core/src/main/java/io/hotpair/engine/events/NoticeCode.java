@@ -38,7 +38,8 @@ public enum NoticeCode {
       "Check `hotpair.nodes` on all hosts, and the network and the firewalls between the nodes."),
   JOIN_STALLED(
       "A joining node or an observer has made no progress for 10 seconds, has not gained on the"
-          + " primary in that time, or needs a third snapshot.",
+          + " primary in that time, or needs a third snapshot. The primary raises this notice if the"
+          + " round trip to a joining node exceeds the admission timeout.",
       "The primary keeps serving, but this node cannot take over or answer queries.",
       "Fix the cause that the notice names. If the node is only too slow, give it more CPU time or"
           + " bandwidth, or reduce the clients' load until it has caught up. Links slow down by themselves."),

@@ -310,7 +310,9 @@ public final class Replica implements AutoCloseable {
   }
 
   private ReplicaThreads startAfterFirstWarmUp() {
-    if (settings.warmUp == WarmUpMode.OFF || settings.warmUp == WarmUpMode.FAILOVER) {
+    // A replay runs the same code as the priming, and the cluster may lack a standby meanwhile.
+    boolean hasRecords = wiring.journal().lastSequence() > 0;
+    if (hasRecords || settings.warmUp == WarmUpMode.OFF || settings.warmUp == WarmUpMode.FAILOVER) {
       return wiring.start(this::onDivergence, () -> {});
     }
     try (LaunchWarmUp first = LaunchWarmUp.start(settings.directory.resolve(STAGE), log)) {

@@ -84,7 +84,7 @@ import picocli.CommandLine.Command;
       CacheCommand.class
     })
 public final class Hotpair {
-  private static final Set<String> SERVING = Set.of("node", "watchdog", "trial");
+
   private static final Set<String> LATENCY_SENSITIVE =
       Set.of("node", "watchdog", "gateway", "load");
 
@@ -93,14 +93,9 @@ public final class Hotpair {
 
   private Hotpair() {}
 
-  /**
-   * A root command that has only the subcommands whose startup time matters. Loading the options of
-   * all subcommands would delay their start.
-   */
-  @Command(
-      name = "hotpair",
-      subcommands = {NodeCommand.class, WatchdogCommand.class, TrialCommand.class})
-  private static final class Serving {}
+  /** A root command without subcommands. */
+  @Command(name = "hotpair", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class)
+  private static final class Bare {}
 
   /**
    * Runs a command and exits the process. The exit code is 0 on success, 1 on failure, and 2 if an
@@ -143,11 +138,30 @@ public final class Hotpair {
     return command;
   }
 
+  /**
+   * Returns a parser with only the named command, because building all of them takes half a second.
+   */
+  private static CommandLine commandLineFor(String... arguments) {
+    String first = arguments.length > 0 ? arguments[0] : "";
+    if (arguments.length == 1 && (first.equals("--version") || first.equals("-V"))) {
+      return new CommandLine(new Bare());
+    }
+    Class<?> type =
+        switch (first) {
+          case "node" -> NodeCommand.class;
+          case "watchdog" -> WatchdogCommand.class;
+          case "status" -> StatusCommand.class;
+          case "trial" -> TrialCommand.class;
+          default -> null;
+        };
+    return type == null ? commandLine() : new CommandLine(new Bare()).addSubcommand(type);
+  }
+
   /** Runs a command and returns its exit code. Each error is printed as one line. */
   public static int execute(PrintWriter out, PrintWriter err, String... arguments) {
-    boolean isServing = arguments.length > 0 && SERVING.contains(arguments[0]);
+
     CommandLine command =
-        (isServing ? new CommandLine(new Serving()) : commandLine())
+        commandLineFor(arguments)
             .setOut(out)
             .setErr(err)
             .setCaseInsensitiveEnumValuesAllowed(true)

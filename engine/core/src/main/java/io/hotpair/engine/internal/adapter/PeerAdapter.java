@@ -237,4 +237,9 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
   public void onRelayRequest(int fromId, long sessionId, boolean isWanted) {
     node.relay().onRequest(fromId, sessionId, isWanted);
   }
+
+  @Override
+  public void onForced(int fromId, long fromIncarnation) {
+    node.peerInbox().onForced(fromId, fromIncarnation);
+  }
 }

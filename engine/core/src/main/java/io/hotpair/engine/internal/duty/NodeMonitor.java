@@ -41,6 +41,7 @@ public final class NodeMonitor {
   private final RepairTrigger repair;
   private final RoleNotices notices;
   private final JoinNotices joinNotices;
+  private final SlowJoinerNotice slowJoiners;
   private long nextJoinSampleNs = System.nanoTime();
   private long lastDutyNs = System.nanoTime();
   private long resumedNs = lastDutyNs;
@@ -58,6 +59,11 @@ public final class NodeMonitor {
     this.upkeep = upkeep;
     journal = files.journal();
     joinNotices = new JoinNotices(plan.log().notices());
+    slowJoiners =
+        new SlowJoinerNotice(
+            plan.log().notices(),
+            plan.settings().host.topology().nodeIds(),
+            plan.settings().timeouts);
     repair = StorageRepair.trigger(node, files);
     clockNotices = new ClockNotices(plan.log().notices(), clocks, plan.settings().host.topology());
     offsets =
@@ -102,6 +108,7 @@ public final class NodeMonitor {
           nowNs);
     }
     watchJoin(protocol, nowNs);
+    slowJoiners.onDuty(protocol, nowNs);
   }
 
   private void watchJoin(ReplicaProtocol protocol, long nowNs) {

@@ -10,6 +10,7 @@ import io.hotpair.engine.internal.host.OutOfMemory;
 import io.hotpair.engine.internal.snapshot.JvmHeap;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.node.membership.Durability;
+import io.hotpair.engine.kernel.node.membership.PeerTimeouts;
 import io.hotpair.engine.kernel.node.membership.Probation;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.journal.writer.ChronicleJournal;
@@ -68,6 +69,7 @@ public final class ReplicaSettings {
   public final boolean isObserver;
 
   public final WarmUpMode warmUp;
+  public final PeerTimeouts timeouts;
   public final PipelineSettings pipeline;
   public final SnapshotSettings snapshots;
   public final int sequencingCore;
@@ -92,6 +94,7 @@ public final class ReplicaSettings {
   public ReplicaSettings(Settings settings, Host host) {
     all = settings;
     this.host = host;
+    timeouts = timeoutsOf(settings);
     pipeline = readPipeline();
     if (ringBytes() > JvmHeap.maxDirectBytes()) {
       throw refuseRing();
@@ -118,6 +121,14 @@ public final class ReplicaSettings {
     directory = Path.of(settings.get(Setting.DIR));
   }
 
+  /** Returns how long a node with these settings waits for its peers. */
+  public static PeerTimeouts timeoutsOf(Settings all) {
+    return PeerTimeouts.of(
+        all.getDuration(Setting.PATIENCE_FLOOR_US).toNanos(),
+        all.getDuration(Setting.PATIENCE_CEILING_US).toNanos(),
+        all.getEnum(Setting.DURABILITY, Durability.class));
+  }
+
   private PipelineSettings readPipeline() {
     int maxLength = all.getInt(Setting.OPERATION_MAX_LENGTH);
     return new PipelineSettings(
@@ -129,7 +140,7 @@ public final class ReplicaSettings {
         all.getDuration(Setting.SESSION_TIMEOUT_MS).toNanos(),
         all.getEnum(Setting.DURABILITY, Durability.class),
         new PipelineSettings.Waits(
-            SEND_TIMEOUT_NS,
+            Math.max(SEND_TIMEOUT_NS, timeouts.roundTripNs()),
             all.getDuration(Setting.ACK_HOLD_US).toNanos(),
             all.getDuration(Setting.SECOND_ANSWER_US).toNanos(),
             stageNs(all),

@@ -131,7 +131,7 @@ public final class ReplicaWiring {
     driver = openDriver();
     // A dedicated apply thread must not wait for the driver, which the sequencing thread runs.
     Runnable sender = settings.host.threads().isShared() ? driver::send : driver::wake;
-    output = new TransportPeerOutput(settings.nodeId, driver::invoke, sender);
+    output = new TransportPeerOutput(settings.nodeId, driver::invoke, driver::invokeInARow, sender);
     clocks = new HostClocks(settings.nodeId);
     epochClock =
         plan.application().clock() == null
@@ -202,7 +202,7 @@ public final class ReplicaWiring {
     return new Node(
         new NodeSettings(
             settings.nodeId,
-            plan.profile().protocol().with(settings.probation()),
+            plan.profile().protocol().with(settings.timeouts, settings.probation()),
             settings.pipeline),
         plan.application().service(),
         new NodePorts(

@@ -80,7 +80,10 @@ public enum RulesFeature {
   SKIPS_ARE_REPORTED(10),
 
   /** The first rules version in which a session keeps the window with which it has opened. */
-  SESSIONS_KEEP_THEIR_WINDOW(10);
+  SESSIONS_KEEP_THEIR_WINDOW(10),
+
+  /** The first rules version in which a primary may send a record before it has fsynced it (D1). */
+  FSYNCS_OVERLAP(10);
 
   private final int since;
 

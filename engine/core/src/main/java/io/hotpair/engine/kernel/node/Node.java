@@ -8,6 +8,7 @@ import io.hotpair.engine.kernel.node.membership.NodeState;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.membership.StoredRegister;
+import io.hotpair.engine.kernel.node.membership.SwitchoverDelay;
 import io.hotpair.engine.kernel.node.membership.ViewRelay;
 import io.hotpair.engine.kernel.node.pipeline.ApplyStage;
 import io.hotpair.engine.kernel.node.pipeline.DigestComparison;
@@ -79,6 +80,7 @@ public final class Node implements AutoCloseable {
   private final ViewChange views;
   private final Admitter admitter;
   private final Prober prober;
+  private final ForcedReporter forcedReporter;
   private final JoinProgress joinProgress;
   private final JournalAligner aligner;
   private final FollowedTimeline timeline;
@@ -146,10 +148,19 @@ public final class Node implements AutoCloseable {
 
     role = new RolePublisher(protocol, sharedRole, ingress, pipeline, applyStage, ports);
     views =
-        new ViewChange(protocol, pipeline, ingress, role, settings.durability(), register, ports);
+        new ViewChange(
+            protocol,
+            pipeline,
+            ingress,
+            role,
+            settings.durability(),
+            new SwitchoverDelay(nodeSettings.protocol().timeouts()),
+            register,
+            ports);
     admitter = new Admitter(protocol, pipeline, ports.network());
     joinProgress = new JoinProgress(protocol, pipeline, applyStage, ports.snapshots());
-    prober = new Prober(protocol, ports.network(), nodeSettings.protocol());
+    prober = new Prober(protocol, ports.network());
+    forcedReporter = new ForcedReporter(protocol, ports.network(), settings.durability());
     catchUp =
         new CatchUp(
             journal,
@@ -260,11 +271,11 @@ public final class Node implements AutoCloseable {
     int work = views.onDuty(nowNs) + pipeline.replay();
     work += pipeline.isReplayed() ? producers.poll() : 0;
     pipeline.budget().beginWork(sharedRole.isAnswering());
-    work += pipeline.journal();
+    work += pipeline.journal(nowNs);
     if (!isTimeKnown || nowNs - nextTickNs >= 0) {
       nextTickNs = nowNs + TICK_INTERVAL_NS;
       onTick(nowNs);
-      work += pipeline.journal();
+      work += pipeline.journal(nowNs);
     }
     work += pipeline.replicateAndCommit(nowNs);
     pipeline.budget().begin();
@@ -286,6 +297,7 @@ public final class Node implements AutoCloseable {
       aligner.onTick(nowNs);
     }
     pipeline.rules().onTick();
+    forcedReporter.onTick(rulesInForce(), nowNs);
     ingress.relay().onTick(nowNs);
     aligner.installReceivedSnapshot();
     if (!isTimeKnown || nowNs - nextExpiryNs >= 0) {
@@ -396,11 +408,15 @@ public final class Node implements AutoCloseable {
    * Returns whether progress depends on prompt handling of control messages from peers. The result
    * is normally false in a caught-up two-node view. There, the hot standby commits and answers each
    * record on arrival, so the primary can process acks a little later. The result is always true
-   * during a switchover, and while this node has an in-process client.
+   * during a switchover, while this node has an in-process client, and on a standby that waits for
+   * the primary's acks (D1).
    */
   public boolean isAwaitingPeers() {
     boolean isCaughtUpPair = hasValidAppendPosition() && protocol.view().members().size() == 2;
-    return !isCaughtUpPair || views.switchoverDelay().isWaiting() || inProcess.isAnyLive();
+    return !isCaughtUpPair
+        || (protocol.forced().isAwaitingPrimary() && protocol.isFollowing())
+        || views.switchoverDelay().isWaiting()
+        || inProcess.isAnyLive();
   }
 
   /**

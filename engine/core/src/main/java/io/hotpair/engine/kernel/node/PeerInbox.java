@@ -75,6 +75,13 @@ public final class PeerInbox {
     }
   }
 
+  /** Handles a peer's report that it has forced durability (D1). */
+  public void onForced(int fromId, long fromIncarnation) {
+    if (NodeIds.isValid(fromId)) {
+      protocol.forced().onReport(fromId, fromIncarnation);
+    }
+  }
+
   /** Handles a peer's heartbeat, which carries the version of the peer's installed view. */
   void onBeat(int fromId, long fromIncarnation, long beat, long version, long nowNs) {
     protocol.peers().onBeat(fromId, fromIncarnation, beat, version);

@@ -1,6 +1,5 @@
 package io.hotpair.engine.kernel.node;
 
-import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
 
@@ -10,22 +9,21 @@ import io.hotpair.engine.kernel.node.ports.PeerOutput;
  * lost datagram only when a later one arrives. Used on the sequencing thread.
  */
 final class Prober {
-  private static final int PROBES_IN_ADMIT_TIMEOUT = 10;
+  private static final long INTERVAL_NS = 10_000_000;
 
   private final ReplicaProtocol protocol;
   private final PeerOutput output;
-  private final long intervalNs;
+
   private long checkedNs;
   private long heldBefore;
 
-  Prober(ReplicaProtocol protocol, PeerOutput output, ProtocolSettings settings) {
+  Prober(ReplicaProtocol protocol, PeerOutput output) {
     this.protocol = protocol;
     this.output = output;
-    intervalNs = settings.admitTimeoutNs() / PROBES_IN_ADMIT_TIMEOUT;
   }
 
   void onTick(long held, long nowNs) {
-    if (Math.abs(nowNs - checkedNs) < intervalNs) {
+    if (Math.abs(nowNs - checkedNs) < INTERVAL_NS) {
       return;
     }
     boolean isTesting = protocol.newcomers().isExpecting();

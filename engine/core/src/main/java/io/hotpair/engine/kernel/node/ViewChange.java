@@ -40,7 +40,7 @@ final class ViewChange {
   private final IngressFeed ingress;
   private final Durability durability;
   private final RolePublisher role;
-  private final SwitchoverDelay switchoverDelay = new SwitchoverDelay();
+  private final SwitchoverDelay switchoverDelay;
   private final Runnable syncStoredView;
   private long installedNs;
 
@@ -50,6 +50,7 @@ final class ViewChange {
       IngressFeed ingress,
       RolePublisher role,
       Durability durability,
+      SwitchoverDelay switchoverDelay,
       @Nullable StoredRegister register,
       NodePorts ports) {
     this.protocol = protocol;
@@ -57,6 +58,7 @@ final class ViewChange {
     this.ingress = ingress;
     this.role = role;
     this.durability = durability;
+    this.switchoverDelay = switchoverDelay;
     nodeId = protocol.self().nodeId();
     journal = ports.journal();
     output = ports.network();

@@ -352,7 +352,7 @@ final class ActiveRole implements Role {
     grantedAtNs = nowNs;
     publish(nowNs);
     if (grant.reason() == GrantReason.ADMITTED) {
-      cluster.suspicion().onAdmitted(nowNs);
+      cluster.suspicion().onAdmitted(grant.nodeId(), nowNs);
     }
     ports.events().granted(next, grant.reason(), grant.nodeId(), nowNs);
     machine.enter(WatchdogState.ACTIVE, nowNs);

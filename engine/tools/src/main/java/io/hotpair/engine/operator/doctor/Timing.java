@@ -2,6 +2,7 @@ package io.hotpair.engine.operator.doctor;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.launch.ReplicaSettings;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -14,12 +15,26 @@ record Timing(Setup setup, InetAddress peer, Probe.Sample sample) {
   private static final int MAX_WINDOW = 8 << 20;
   private static final double WINDOW_MARGIN = 1.5;
 
+  /** Two would do for the fastest round trip, but not for the usual ones. */
+  private static final int ROUND_TRIPS_IN_TIMEOUT = 3;
+
   Finding roundTrip() {
     String check = "round trip";
     String text = "The fastest took " + Finding.millis(sample.roundTripNs()) + ".";
     Hosts hosts = setup.hosts();
     List<InetAddress> ends = List.of(setup.address(), peer);
     long timeoutNs = setup.settings().getDuration(Setting.PATIENCE_FLOOR_US).toNanos();
+    long admissionNs = ReplicaSettings.timeoutsOf(setup.settings()).answerNs();
+    if (sample.roundTripNs() >= admissionNs && ends.stream().allMatch(hosts::hasNode)) {
+      return Finding.fail(
+          check,
+          text
+              + " The nodes cannot form a pair, because the admission timeout is "
+              + Finding.millis(admissionNs)
+              + ". Set hotpair.patience.floor.us to at least "
+              + ROUND_TRIPS_IN_TIMEOUT * TimeUnit.NANOSECONDS.toMillis(sample.roundTripNs()) * 1000
+              + " on every node and watchdog, or make one of the nodes an observer.");
+    }
     if (2 * sample.roundTripNs() > timeoutNs
         && ends.stream().allMatch(end -> hosts.hasNode(end) || hosts.watchdogs().contains(end))) {
       return Finding.warn(

@@ -7,18 +7,20 @@ import java.util.List;
 /**
  * Computes the commit position. A record is committed when every member of the view has appended it
  * (P5). While a replica is being admitted, that replica must also have appended the Admit record
- * and any later record before they commit (P8 b). The primary's position need not be checked,
- * because the primary appends each record before sending it (P4).
+ * and any later record before they commit (P8 b). The primary appends each record before sending it
+ * (P4), so its position is checked only if its fsync may come later (D1).
  */
 final class CommitRule {
   private final int nodeId;
   private final AppendPositions holds;
   private final Admission admission;
+  private final ForcedNodes forced;
 
-  CommitRule(int nodeId, AppendPositions holds, Admission admission) {
+  CommitRule(int nodeId, AppendPositions holds, Admission admission, ForcedNodes forced) {
     this.nodeId = nodeId;
     this.holds = holds;
     this.admission = admission;
+    this.forced = forced;
   }
 
   /**
@@ -33,7 +35,8 @@ final class CommitRule {
     List<Member> members = view.members();
     for (int i = 0; i < members.size(); i++) {
       Member member = members.get(i);
-      if (member.nodeId() != nodeId && member.nodeId() != view.primaryId()) {
+      boolean isAwaited = member.nodeId() != view.primaryId() || forced.isAwaitingPrimary();
+      if (member.nodeId() != nodeId && isAwaited) {
         committed =
             Math.min(committed, holds.held(member.nodeId(), member.incarnation(), view.epoch()));
       }

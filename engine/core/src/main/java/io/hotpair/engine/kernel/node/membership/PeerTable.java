@@ -168,6 +168,11 @@ public final class PeerTable {
     return !isEchoing[nodeId] || Math.abs(nowNs - probes[nodeId]) <= withinNs;
   }
 
+  /** Returns the token of the last probe that a node has echoed, which is its send time. */
+  public long lastProbe(int nodeId) {
+    return probes[nodeId];
+  }
+
   long probationNs(int nodeId) {
     return probationsNs[nodeId];
   }

@@ -13,7 +13,10 @@ public final class Probation {
   /** Each relapse multiplies the time by eight. */
   private static final int GROWTH_BITS = 3;
 
-  /** How soon after a stall a process learns of the removal that the stall has caused. */
+  /**
+   * How soon after a stall a process learns of the removal that the stall has caused. A longer
+   * failure-detection timeout extends this time, because the watchdog may then be distant.
+   */
   static final long EXCUSE_NS = 50_000_000;
 
   /**
@@ -49,7 +52,9 @@ public final class Probation {
       stalledNs = nowNs;
     }
     tickedNs = nowNs;
-    boolean isExcused = nowNs - stalledNs <= EXCUSE_NS && primarySilentNs / 2 <= stallLengthNs;
+    boolean isExcused =
+        nowNs - stalledNs <= Math.max(EXCUSE_NS, limits.stallNs())
+            && primarySilentNs / 2 <= stallLengthNs;
     boolean isRelapse = wasMember && !isMember && !isExcused;
     wasMember = isMember;
     if (isRelapse || (relapses > 0 && nowNs - changedNs >= limits.longestNs())) {

@@ -5,8 +5,6 @@ package io.hotpair.engine.kernel.node.membership;
  *
  * @param requestIntervalNs how long to wait before repeating a request to the primary.
  * @param askIntervalNs how long to wait before repeating an admission request to the watchdog.
- * @param admitTimeoutNs how long commits may wait for a joining replica to append its Admit record.
- *     After that, the admission is cancelled.
  * @param admitLag the maximum lag, in records, at which a joining replica may be admitted.
  * @param settleNs how long a joining replica must keep up before its admission starts. The replica
  *     needs this time to warm up and open its client channels, because commits wait for it once
@@ -17,7 +15,7 @@ package io.hotpair.engine.kernel.node.membership;
 public record ProtocolSettings(
     long requestIntervalNs,
     long askIntervalNs,
-    long admitTimeoutNs,
+    PeerTimeouts timeouts,
     long admitLag,
     long settleNs,
     long watchdogSilenceNs,
@@ -27,7 +25,7 @@ public record ProtocolSettings(
       new ProtocolSettings(
           2_000_000,
           2_000_000,
-          100_000_000,
+          PeerTimeouts.LEAST,
           1024,
           250_000_000,
           1_000_000_000,
@@ -35,10 +33,8 @@ public record ProtocolSettings(
 
   /** Validates the settings. */
   public ProtocolSettings {
-    if (requestIntervalNs <= 0
-        || askIntervalNs <= 0
-        || admitTimeoutNs <= 0
-        || watchdogSilenceNs <= 0) {
+    if (requestIntervalNs <= 0 || askIntervalNs <= 0 || watchdogSilenceNs <= 0) {
+
       throw new IllegalArgumentException("the protocol's intervals must be positive");
     }
     if (admitLag < 0 || settleNs < 0) {
@@ -53,23 +49,11 @@ public record ProtocolSettings(
    */
   public ProtocolSettings withoutSettling() {
     return new ProtocolSettings(
-        requestIntervalNs,
-        askIntervalNs,
-        admitTimeoutNs,
-        admitLag,
-        0,
-        watchdogSilenceNs,
-        probation);
+        requestIntervalNs, askIntervalNs, timeouts, admitLag, 0, watchdogSilenceNs, probation);
   }
 
-  public ProtocolSettings with(Probation.Limits limits) {
+  public ProtocolSettings with(PeerTimeouts derived, Probation.Limits limits) {
     return new ProtocolSettings(
-        requestIntervalNs,
-        askIntervalNs,
-        admitTimeoutNs,
-        admitLag,
-        settleNs,
-        watchdogSilenceNs,
-        limits);
+        requestIntervalNs, askIntervalNs, derived, admitLag, settleNs, watchdogSilenceNs, limits);
   }
 }

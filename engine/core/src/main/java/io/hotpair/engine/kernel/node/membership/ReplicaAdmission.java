@@ -28,7 +28,13 @@ public final class ReplicaAdmission {
    */
   private static final int SLACK = 16;
 
-  private static final int SAMPLES_IN_ADMIT_TIMEOUT = 10;
+  /** The trial of a former member, which is warm and has its client channels open. */
+  private static final long RETURN_NS = 10_000_000;
+
+  /**
+   * A process that is out of the view again this soon after its return gets the full trial (N3).
+   */
+  private static final long RELAPSE_NS = 2_000_000_000;
 
   /** The primary's next action for the joining replica. */
   public enum Step {
@@ -53,6 +59,7 @@ public final class ReplicaAdmission {
   private final PeerTable peers;
   private final Admission admission;
   private final ProtocolSettings settings;
+  private final PeerTimeouts timeouts;
 
   /** For each node, the incarnation that is nearly caught up, or 0. */
   private final long[] close = new long[NodeIds.MAX];
@@ -61,6 +68,16 @@ public final class ReplicaAdmission {
 
   /** For each node, the primary's append position when the node's trial began. */
   private final long[] trialFrom = new long[NodeIds.MAX];
+
+  /** For each node, the last incarnation that a view has named, or 0. */
+  private final long[] members = new long[NodeIds.MAX];
+
+  /**
+   * For each node, the former member for which this node has last sequenced an Admit record, or 0.
+   */
+  private final long[] returned = new long[NodeIds.MAX];
+
+  private final long[] returnedNs = new long[NodeIds.MAX];
 
   private StoredRegister register;
   private State state = State.IDLE;
@@ -89,6 +106,7 @@ public final class ReplicaAdmission {
     this.peers = peers;
     this.admission = admission;
     this.settings = settings;
+    timeouts = settings.timeouts();
   }
 
   /**
@@ -99,8 +117,15 @@ public final class ReplicaAdmission {
     register = kept;
   }
 
-  /** Returns to the idle state. Installing a view ends any admission in progress. */
-  void reset() {
+  /** Handles a newly installed view, which ends any admission in progress. */
+  void onView(View view) {
+    for (Member member : view.members()) {
+      members[member.nodeId()] = member.incarnation();
+    }
+    reset();
+  }
+
+  private void reset() {
     state = State.IDLE;
     newcomerId = NO_NODE;
     isAnyClose = false;
@@ -151,7 +176,11 @@ public final class ReplicaAdmission {
   /** Notes that the Admit record was published to the ring. */
   public void onAdmitted(long nowNs) {
     assert state == State.IDLE && isExpecting() : "one replica is admitted at a time";
-    deadlineNs = nowNs + settings.admitTimeoutNs();
+    deadlineNs = nowNs + timeouts.answerNs();
+    if (members[newcomerId] == newcomerIncarnation) {
+      returned[newcomerId] = newcomerIncarnation;
+      returnedNs[newcomerId] = nowNs;
+    }
     state = State.WAITING_FOR_HOLD;
   }
 
@@ -163,8 +192,7 @@ public final class ReplicaAdmission {
 
   /** Watches all replicas, so that one with a bad link cannot keep the others waiting. */
   private boolean isAnyReplicaReady(View view, long held, long nowNs) {
-    if (Math.abs(nowNs - sampledNs) >= settings.admitTimeoutNs() / SAMPLES_IN_ADMIT_TIMEOUT
-        || sampledHeld == 0) {
+    if (Math.abs(nowNs - sampledNs) >= timeouts.roundTripNs() || sampledHeld == 0) {
       sampledHeld = held;
       sampledNs = nowNs;
     }
@@ -188,7 +216,7 @@ public final class ReplicaAdmission {
       close[id] = isCaughtUp ? peers.incarnation(id) : 0;
       beginTrial(id, held, nowNs);
     }
-    boolean hasEchoed = peers.hasEchoed(id, settings.admitTimeoutNs(), nowNs);
+    boolean hasEchoed = peers.hasEchoed(id, timeouts.answerNs(), nowNs);
     long probationNs = peers.probationNs(id);
     if (!hasEchoed && probationNs > 0) {
       beginTrial(id, held, nowNs);
@@ -196,7 +224,15 @@ public final class ReplicaAdmission {
     return isCaughtUp
         && hasEchoed
         && peers.isApplyingFrom(id, trialFrom[id])
-        && nowNs - closeSinceNs[id] >= Math.max(settings.settleNs(), probationNs);
+        && nowNs - closeSinceNs[id] >= trialNs(id, probationNs, nowNs);
+  }
+
+  private long trialNs(int id, long probationNs, long nowNs) {
+    boolean isRelapse =
+        probationNs > 0 || (returned[id] == close[id] && nowNs - returnedNs[id] < RELAPSE_NS);
+    return members[id] == close[id] && !isRelapse
+        ? Math.min(settings.settleNs(), RETURN_NS)
+        : Math.max(settings.settleNs(), probationNs);
   }
 
   private void beginTrial(int id, long held, long nowNs) {
@@ -221,7 +257,7 @@ public final class ReplicaAdmission {
     return candidateHeld > 0
         && (register == null || register.isStorageKnown(new Member(candidate, incarnation)))
         && candidateHeld >= leastHeld
-        && peers.silentNs(candidate, nowNs) < settings.admitTimeoutNs()
+        && peers.silentNs(candidate, nowNs) < timeouts.silenceNs()
         && knowsView;
   }
 
@@ -230,7 +266,7 @@ public final class ReplicaAdmission {
     boolean isSequenced = sequence > 0;
     long newcomerHeld = holds.held(newcomerId, newcomerIncarnation, view.epoch());
     boolean isRestarted = peers.incarnation(newcomerId) != newcomerIncarnation;
-    boolean isLost = isRestarted || nowNs - deadlineNs >= 0;
+
     if (isSequenced && !isRestarted && newcomerHeld >= sequence) {
       if (register == null || register.note(newcomer())) {
         state = State.ASKING;
@@ -240,11 +276,13 @@ public final class ReplicaAdmission {
       // replica meanwhile, and the watchdog checks the progress of members only (L1).
       if (newcomerHeld >= held || newcomerHeld != lastNewcomerHeld) {
         lastNewcomerHeld = newcomerHeld;
-        deadlineNs = nowNs + settings.admitTimeoutNs();
+        deadlineNs = nowNs + timeouts.answerNs();
       }
-      isLost =
-          nowNs - deadlineNs >= 0 || peers.silentNs(newcomerId, nowNs) >= settings.admitTimeoutNs();
     }
+    boolean isLost =
+        isRestarted
+            || nowNs - deadlineNs >= 0
+            || peers.silentNs(newcomerId, nowNs) >= timeouts.silenceNs();
     if (!isSequenced || !isLost) {
       return Step.NOTHING;
     }

@@ -26,6 +26,7 @@ public final class ReplicaProtocol implements AdoptedView {
   private final PeerTable peers = new PeerTable();
   private final Admission admission = new Admission();
   private final LogTail tail = new LogTail();
+  private final ForcedNodes forced;
   private final CommitRule commitRule;
   private final StandbyAlignment alignment;
   private final ReplicaAdmission newcomers;
@@ -45,7 +46,8 @@ public final class ReplicaProtocol implements AdoptedView {
     this.epochs = epochs;
     self = new Member(nodeId, 0);
     watchdogSilenceNs = settings.watchdogSilenceNs();
-    commitRule = new CommitRule(nodeId, holds, admission);
+    forced = new ForcedNodes(nodeId, peers);
+    commitRule = new CommitRule(nodeId, holds, admission, forced);
     alignment = new StandbyAlignment(epochs, tail, settings);
     newcomers = new ReplicaAdmission(nodeId, holds, peers, admission, settings);
     probation = new Probation(settings.probation());
@@ -115,7 +117,7 @@ public final class ReplicaProtocol implements AdoptedView {
     role = roleIn(next);
     isColdStart = role == NodeRole.PRIMARY && !wasMember;
     peers.onView(next);
-    newcomers.reset();
+    newcomers.onView(next);
     admission.onView(next);
     if (needsAlignment) {
       announced = 0;
@@ -280,6 +282,10 @@ public final class ReplicaProtocol implements AdoptedView {
   public ReplicaAdmission.Step nextForNewcomer(long nowNs) {
     assert isSequencing() : "only the primary admits";
     return newcomers.next(view, epochs.lastSequence(), watchdogSilentNs(nowNs), nowNs);
+  }
+
+  public ForcedNodes forced() {
+    return forced;
   }
 
   public Probation probation() {

@@ -19,8 +19,6 @@ import io.hotpair.engine.protocol.View;
  * installing a view late is always allowed.
  */
 public final class SwitchoverDelay {
-  /** How long the old primary waits for the Ready message. */
-  private static final long READY_TIMEOUT_NS = 5_000_000;
 
   /**
    * How long the old primary keeps sequencing after the new primary's Ready message. Receiving the
@@ -33,7 +31,10 @@ public final class SwitchoverDelay {
    * How long the new primary waits for the old primary's Stopped message. If the new primary
    * started before the old primary stopped, records would have to be truncated.
    */
-  private static final long STOP_TIMEOUT_NS = 2 * READY_TIMEOUT_NS;
+  private final long stopTimeoutNs;
+
+  /** How long the old primary waits for the Ready message. */
+  private final long readyTimeoutNs;
 
   private View next;
   private boolean isNewPrimary;
@@ -42,6 +43,11 @@ public final class SwitchoverDelay {
   private long settledNs;
   private long epoch;
   private long last;
+
+  public SwitchoverDelay(PeerTimeouts timeouts) {
+    stopTimeoutNs = timeouts.roundTripNs();
+    readyTimeoutNs = stopTimeoutNs / 2;
+  }
 
   /**
    * Returns true if a new view is a switchover from or to this node, and must therefore be delayed.
@@ -100,7 +106,7 @@ public final class SwitchoverDelay {
       settledNs = nowNs + SETTLE_NS;
     }
     boolean isReady = isNewPrimary ? epoch == next.epoch() && held >= last : nowNs - settledNs >= 0;
-    long timeoutNs = isNewPrimary ? STOP_TIMEOUT_NS : READY_TIMEOUT_NS;
+    long timeoutNs = isNewPrimary ? stopTimeoutNs : readyTimeoutNs;
     if (!isReady && nowNs - sinceNs < timeoutNs) {
       return null;
     }

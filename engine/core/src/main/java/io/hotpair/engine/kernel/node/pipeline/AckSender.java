@@ -8,7 +8,8 @@ import io.hotpair.journal.Journal;
 import java.util.function.LongSupplier;
 
 /**
- * Sends a standby's append position to the other nodes (P5). Runs on the sequencing thread.
+ * Sends a standby's append position to the other nodes (P5). A primary sends its own only if a
+ * standby with forced durability waits for it (D1). Runs on the sequencing thread.
  *
  * <p>In a two-node view, the hot standby can commit and answer without waiting for anyone. Its ack
  * only allows the primary to apply the record, too. The standby therefore delays acks briefly, so
@@ -52,7 +53,8 @@ final class AckSender {
   void onDuty(long nowNs) {
     long held = journal.lastSequence();
     long epoch = protocol.view().epoch();
-    if (!protocol.isFollowing() || (held == ackedSequence && epoch == ackedEpoch)) {
+    boolean isWanted = protocol.isFollowing() || protocol.forced().isAckAwaited(protocol.view());
+    if (!isWanted || (held == ackedSequence && epoch == ackedEpoch)) {
       isWaiting = false;
       return;
     }
@@ -63,7 +65,18 @@ final class AckSender {
     assert journal.epochs().lastEpoch() == epoch : "only an aligned journal is acknowledged";
     assert epoch != ackedEpoch || held > ackedSequence : "acks only rise within an epoch";
     boolean isDelayed = mayDelay(epoch) && nowNs - waitingSinceNs < holdNs;
-    if (!isDelayed && output.ack(epoch, held, protocol.committed())) {
+    if (!isDelayed) {
+      sendNow();
+    }
+  }
+
+  /**
+   * Sends the append position, which must be valid. After back pressure, {@link #onDuty} retries.
+   */
+  void sendNow() {
+    long held = journal.lastSequence();
+    long epoch = protocol.view().epoch();
+    if (output.ack(epoch, held, protocol.committed())) {
       observer.on(StageObserver.Stage.ACKED, 0, 0, held);
       ackedSequence = held;
       ackedEpoch = epoch;

@@ -66,25 +66,20 @@ final class JournalStage {
     position = ring.journaled().get();
   }
 
-  /** Processes published slots until the time limit for this duty cycle is reached. */
-  int poll() {
-    return poll(false);
-  }
-
   /**
-   * Processes all published slots, ignoring the duty cycle's time limit. Use this only if the
-   * caller's next step requires every published slot to be journaled.
+   * Returns whether the last call of {@link #append} left published slots for the next duty cycle.
    */
-  int pollAll() {
-    return poll(true);
-  }
-
-  /** Returns whether the last poll left published slots for the next duty cycle. */
   boolean isBehind() {
     return isBehind;
   }
 
-  private int poll(boolean isUnlimited) {
+  /**
+   * Appends the published slots to the journal, and returns their number. Unless that is 0, call
+   * {@link #complete} before the node handles another event.
+   *
+   * @param isUnlimited whether to ignore the time limit for this duty cycle.
+   */
+  int append(boolean isUnlimited) {
     long first = position;
     long end = ring.lastPublished();
     isBehind = false;
@@ -97,24 +92,31 @@ final class JournalStage {
         isBehind = true;
       }
     }
-    int count = (int) (position - first);
-    if (count > 0) {
-      appendBatch();
-      if (durability.isForceDue(protocol.view(), protocol.role() == NodeRole.PRIMARY)) {
-        journal.force();
-      }
-      ring.report(observer, StageObserver.Stage.JOURNALED, first, position);
-      ring.sampler().onJournaled(first, position);
-      ring.journaled().set(position);
-      protocol.onJournaled();
+    appendBatch();
+    return (int) (position - first);
+  }
+
+  /** Returns the ring position up to which slots are appended. */
+  long position() {
+    return position;
+  }
+
+  /** Fsyncs the appended records if that is due. Only then do they count as held. */
+  void complete() {
+    if (durability.isForceDue(protocol.view(), protocol.role() == NodeRole.PRIMARY)) {
+      journal.force();
     }
-    return count;
+    long first = ring.journaled().get();
+    ring.report(observer, StageObserver.Stage.JOURNALED, first, position);
+    ring.sampler().onJournaled(first, position);
+    ring.journaled().set(position);
+    protocol.onJournaled();
   }
 
   private void onSlot(RingSlot slot) {
     switch (slot.state()) {
       case UNSEQUENCED -> sequence(slot);
-      case SEQUENCED -> append(slot);
+      case SEQUENCED -> store(slot);
       case REPLAYED -> {
         slot.state(SlotState.JOURNALED);
         onJournaled(slot);
@@ -169,7 +171,7 @@ final class JournalStage {
         slot.clientSequence(),
         sequence,
         slot.count());
-    append(slot);
+    store(slot);
     protocol.onTaken(slot.epoch(), sequence, slot.count());
   }
 
@@ -183,7 +185,7 @@ final class JournalStage {
         .previousEpoch();
   }
 
-  private void append(RingSlot slot) {
+  private void store(RingSlot slot) {
     assert slot.sequence() > protocol.committed() : "a committed record is never written again";
     ring.sampler().onAppending(position, slot.lastPosition());
     // A catch-up can bring runs of older rules. The journal then stores their records one by one.
@@ -201,7 +203,7 @@ final class JournalStage {
     onJournaled(slot);
   }
 
-  /** Every poll ends with this call, so the batch is empty whenever another stage runs. */
+  /** {@link #append} ends with this call, so the batch is empty whenever another stage runs. */
   private void appendBatch() {
     if (!batch.isEmpty()) {
       journal.append(batch);
@@ -212,7 +214,7 @@ final class JournalStage {
     }
   }
 
-  /** Returns the batch that was appended last. It is valid until the next poll. */
+  /** Returns the batch that was appended last. It is valid until the next append. */
   BatchWriter lastBatch() {
     return appended;
   }

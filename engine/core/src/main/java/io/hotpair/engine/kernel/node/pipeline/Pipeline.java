@@ -5,6 +5,7 @@ import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
+import io.hotpair.engine.kernel.node.ports.PeerOutput;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
@@ -24,6 +25,7 @@ public final class Pipeline {
   private final OperationRing ring;
   private final ReplicaProtocol protocol;
   private final Journal journal;
+  private final PeerOutput output;
   private final NodeEvents events;
   private final SlotPublisher publisher;
   private final CycleBudget budget;
@@ -35,6 +37,7 @@ public final class Pipeline {
   private final ReplicateStage replicateStage;
   private final AckSender acks;
   private final CommitStage commitStage;
+  private final AnswersFirst answersFirst;
   private final ApplyStage applyStage;
   private final int maxCatchUpRecords;
 
@@ -53,6 +56,7 @@ public final class Pipeline {
     this.protocol = protocol;
     this.applyStage = applyStage;
     journal = ports.journal();
+    output = ports.network();
     events = ports.events();
     NanoClock clock = ports.clocks().monotonic();
     PipelineSettings.Waits waits = settings.waits();
@@ -88,6 +92,7 @@ public final class Pipeline {
             records::inProcessSequence,
             waits.ackHoldNs());
     commitStage = new CommitStage(ring, protocol, sequenced, ports);
+    answersFirst = new AnswersFirst(ring, commitStage, output);
     // Two requests can be in flight, and live records need room in the ring, too.
     maxCatchUpRecords = settings.ringSize() / 4;
   }
@@ -149,12 +154,37 @@ public final class Pipeline {
   }
 
   /** Journals waiting records, within the current {@link #budget}. */
-  public int journal() {
-    return journalStage.poll();
+  public int journal(long nowNs) {
+    boolean isForcedStandby =
+        protocol.forced().isAwaitingPrimary() && protocol.role() == NodeRole.HOT;
+    return isForcedStandby && answersFirst.isHoldingBack(nowNs) ? 0 : append(false);
   }
 
+  /** Journals all waiting records, for a caller whose next step requires that. */
   public void journalAll() {
-    journalStage.pollAll();
+    append(true);
+  }
+
+  /**
+   * No message is handled between the append and the fsync, so none reports an unsynced record
+   * (D1).
+   */
+  private int append(boolean isUnlimited) {
+    int count = journalStage.append(isUnlimited);
+    if (count == 0) {
+      return 0;
+    }
+    if (protocol.isSequencing() && protocol.forced().mayOverlapFsyncs(protocol.view())) {
+      replicateStage.pollAll();
+      output.flushAll();
+      journalStage.complete();
+      // The ack must not leave together with the next records, which could overtake it.
+      acks.sendNow();
+      output.flush();
+    } else {
+      journalStage.complete();
+    }
+    return count;
   }
 
   public void replicateAll() {

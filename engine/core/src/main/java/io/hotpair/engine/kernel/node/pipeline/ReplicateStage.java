@@ -77,7 +77,7 @@ final class ReplicateStage {
   }
 
   private int poll(boolean isUnlimited) {
-    long journaled = ring.journaled().get();
+    long journaled = journalStage.position();
     long first = position;
     if (position < journaled && !protocol.hasListener()) {
       position = journaled;

@@ -36,6 +36,12 @@ public interface PeerOutput extends CatchUpOutput, RelayOutput {
   /** Transmits buffered messages immediately. */
   default void flush() {}
 
+  /** Like {@link #flush}, but also transmits a backlog, because the thread is about to block. */
+  default void flushAll() {}
+
+  /** Reports to all nodes that this process has forced durability (D1). */
+  default void reportForced() {}
+
   /** Transmits the answers that have been sent so far. Used on the apply thread. */
   default void flushAnswers() {}
 

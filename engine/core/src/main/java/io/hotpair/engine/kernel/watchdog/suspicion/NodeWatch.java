@@ -26,6 +26,9 @@ public final class NodeWatch {
   final StallTimer adoptionStall = new StallTimer();
   final LinkWatch link = new LinkWatch();
 
+  /** The last incarnation that has sent a heartbeat as a member, or 0. */
+  long memberIncarnation;
+
   private final int nodeId;
   private final WatchdogTimings timings;
   private final NodeReport report = new NodeReport();

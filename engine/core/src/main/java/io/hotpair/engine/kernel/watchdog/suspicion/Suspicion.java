@@ -38,6 +38,9 @@ public final class Suspicion {
       isAllSilentTold = false;
       events.heardAgain(nowNs);
     }
+    if (view.names(node.nodeId(), report.incarnation())) {
+      node.memberIncarnation = report.incarnation();
+    }
     long audibleNs = clock.at(nowNs);
     if (node.isSuspected() && areAllSuspected(view)) {
       // All members were suspected, so the fault was probably on the watchdog's side. Give the
@@ -72,9 +75,14 @@ public final class Suspicion {
     clock.onHeard(0, nowNs);
   }
 
-  /** Records that a node has been added to the view. */
-  public void onAdmitted(long nowNs) {
-    admittedAtNs = nowNs;
+  /**
+   * Records that a node has been added to the view. A former member is warm, and needs no settling.
+   */
+  public void onAdmitted(int nodeId, long nowNs) {
+    NodeWatch node = nodes.get(nodeId);
+    if (node.memberIncarnation != node.report().incarnation()) {
+      admittedAtNs = nowNs;
+    }
   }
 
   private long patienceNs(NodeWatch node, long nowNs) {

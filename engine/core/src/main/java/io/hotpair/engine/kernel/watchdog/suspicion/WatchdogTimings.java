@@ -179,10 +179,10 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Returns the settling period after a node joins the view. During this period, the maximum
-   * timeout applies to all nodes, and gaps between heartbeats are not sampled. Heartbeats may be
-   * late then, because the new member runs some code for the first time, and its start may load a
-   * shared machine. The default is 1 s.
+   * Returns the settling period after a process joins the view for the first time. During this
+   * period, the maximum timeout applies to all nodes, and gaps between heartbeats are not sampled.
+   * Heartbeats may be late then, because the new member runs some code for the first time, and its
+   * start may load a shared machine. The default is 1 s.
    */
   public long settlingNs() {
     return settlingNs;

@@ -4,6 +4,11 @@ import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.lab.simulator.cluster.BugInjector;
 import io.hotpair.engine.lab.simulator.cluster.SimNode;
+import io.hotpair.engine.lab.simulator.network.Frame;
+import io.hotpair.engine.lab.simulator.network.FrameEdits;
+import io.hotpair.engine.lab.simulator.network.FrameEdits.Ack;
+import io.hotpair.engine.lab.simulator.plan.InjectedBug;
+import io.hotpair.engine.protocol.Member;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -14,7 +19,36 @@ import java.util.Set;
  * io.hotpair.engine.lab.simulator.plan.InjectedBug} names the protocol rule that each bug violates.
  */
 final class DiskBugs {
+  /** More records than a primary of the simulator appends between two acks. */
+  private static final int UNSYNCED = 64;
+
   private DiskBugs() {}
+
+  /** Edits the primary's acks so that they also cover the records that it sends next. */
+  static Frame aheadOfThePrimarysFsync(SimNode node, Frame frame) {
+    return FrameEdits.ack(
+        frame,
+        ack ->
+            node.protocol().role() == NodeRole.HOT
+                    && ack.fromId() == node.protocol().view().primaryId()
+                ? new Ack(ack.fromId(), ack.incarnation(), ack.epoch(), ack.held() + UNSYNCED)
+                : ack);
+  }
+
+  /** Every member seems to have reported forced durability. */
+  static final class AllSeemForced implements BugInjector {
+    @Override
+    public boolean injects(InjectedBug rule) {
+      return rule == InjectedBug.OVERLAP_FSYNCS_WITH_A_MAPPED_STANDBY;
+    }
+
+    @Override
+    public void beforeStep(SimNode node) {
+      for (Member member : node.protocol().view().members()) {
+        node.pipeline().peerInbox().onForced(member.nodeId(), member.incarnation());
+      }
+    }
+  }
 
   private static boolean isLeftAlone(SimNode node) {
     return node.durability() == Durability.FORCED_WHEN_ALONE

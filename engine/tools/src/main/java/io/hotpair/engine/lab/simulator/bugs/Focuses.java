@@ -54,6 +54,8 @@ public final class Focuses {
           detectedBy("one-operation-per-sequence")
               .durability(Durability.FORCED_WHEN_ALONE)
               .scenario(Scenarios::losePowerAlone);
+      case COMMIT_BEFORE_THE_PRIMARYS_FSYNC, OVERLAP_FSYNCS_WITH_A_MAPPED_STANDBY ->
+          detectedBy("committed-is-fsynced", Fault.CRASH_INSIDE).durability(Durability.FORCED);
       case FORGET_TO_FORCE_A_CUT ->
           detectedBy("register-is-newest")
               .durability(Durability.FORCED)

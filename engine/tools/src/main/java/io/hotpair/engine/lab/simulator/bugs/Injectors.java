@@ -40,6 +40,8 @@ public final class Injectors {
       case FORGET_TO_FORCE_WHAT_IT_HOLDS_WHEN_LEFT_ALONE -> new DiskBugs.HeldNotForced();
       case APPLY_BEFORE_FORCING_WHEN_ALONE -> new DiskBugs.AppliedUnforced();
       case SEND_BEFORE_FORCING_WHEN_ALONE -> new DiskBugs.ForcedLate();
+      case COMMIT_BEFORE_THE_PRIMARYS_FSYNC -> atNodes(DiskBugs::aheadOfThePrimarysFsync);
+      case OVERLAP_FSYNCS_WITH_A_MAPPED_STANDBY -> new DiskBugs.AllSeemForced();
       case FORGET_TO_FORCE_A_CUT -> new DiskBugs.CutNotForced();
       case RAISE_RULES_AHEAD_OF_A_MEMBER -> atNodes(NodeBugs::ofNewestBuild);
       case LET_IN_A_BUILD_THAT_IS_TOO_NEW -> atWatchdogs(WatchdogBugs::ofAnyBuild);

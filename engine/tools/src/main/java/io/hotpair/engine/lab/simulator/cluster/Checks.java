@@ -236,6 +236,7 @@ public final class Checks {
   }
 
   void afterStep(SimNode node) {
+    node.past().onFsynced(node.disk().forced());
     if (isAbandoned(node)) {
       if (!isInChosenHistory(node)) {
         return;
@@ -298,7 +299,10 @@ public final class Checks {
     }
   }
 
-  /** Checks that every member of the newest view has appended all committed records (P5). */
+  /**
+   * Checks that every member of the newest view has appended all committed records (P5), and has
+   * fsynced them if its durability is forced (D1).
+   */
   private void checkHolds(SimNode node, long committed) {
     View view = sim.watchdog().view();
     if (view.version() != node.protocol().view().version()) {
@@ -312,6 +316,18 @@ public final class Checks {
         throw new Violation(
             "committed-is-held-by-all",
             node.name() + " has committed " + committed + ", but " + member + " held only " + held);
+      }
+      long fsynced = process.past().maxFsynced(member.incarnation());
+      if (isMember && process.durability() == Durability.FORCED && fsynced < committed) {
+        throw new Violation(
+            "committed-is-fsynced",
+            node.name()
+                + " has committed "
+                + committed
+                + ", but "
+                + member
+                + " fsynced only "
+                + fsynced);
       }
     }
   }
@@ -334,7 +350,7 @@ public final class Checks {
    * register still lists it, because records have since been committed without that node.
    */
   boolean mayLosePower(SimNode node) {
-    Durability durability = sim.parameters().durability();
+    Durability durability = node.durability();
     if (durability == Durability.FORCED) {
       return true;
     }

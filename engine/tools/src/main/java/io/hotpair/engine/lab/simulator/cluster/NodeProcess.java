@@ -83,7 +83,7 @@ final class NodeProcess {
   void start(NodeStorage files, int maxClients) {
     journal = files.journal();
     trace = new NodeTrace(sim, node, files.snapshots());
-    TransportPeerOutput output = new TransportPeerOutput(node.id(), () -> {}, () -> {});
+    TransportPeerOutput output = new TransportPeerOutput(node.id(), () -> {}, () -> {}, () -> {});
     node.disk().leaveClusterIfUnused();
     SimDirectory directory = new SimDirectory(sim, node);
     NodeSetup setup = setup(directory);
@@ -92,7 +92,7 @@ final class NodeProcess {
             new NodeSettings(
                 node.id(),
                 sim.parameters().protocolSettings(),
-                sim.parameters().pipelineSettings(node.configuration(), maxClients)),
+                sim.parameters().pipelineSettings(node.id(), node.configuration(), maxClients)),
             node.services().newLiveService(),
             new NodePorts(
                 journal,

@@ -212,6 +212,7 @@ public final class SimNode {
       process.dutyCycle();
     } finally {
       noteIncarnation();
+
       points.requireAlive();
     }
   }
@@ -385,7 +386,7 @@ public final class SimNode {
   }
 
   public Durability durability() {
-    return sim.parameters().durability();
+    return sim.parameters().durability(id);
   }
 
   public int id() {

@@ -58,6 +58,12 @@ public enum InjectedBug {
   APPLY_BEFORE_FORCING_WHEN_ALONE("P9"),
   /** The only remaining member sends a record before fsyncing the record (P4). */
   SEND_BEFORE_FORCING_WHEN_ALONE("P4"),
+  /** A standby with forced durability does not wait for the primary's fsync (D1). */
+  COMMIT_BEFORE_THE_PRIMARYS_FSYNC("D1"),
+  /**
+   * The primary sends before its fsync to a standby that takes a record's arrival as proof (D1).
+   */
+  OVERLAP_FSYNCS_WITH_A_MAPPED_STANDBY("D1"),
   /**
    * A journal truncation is not fsynced. A power failure can then undo the truncation, and lose
    * records that were fsynced later (P6).

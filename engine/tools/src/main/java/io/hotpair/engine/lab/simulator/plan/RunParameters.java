@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.adapter.AdapterSettings;
 import io.hotpair.engine.internal.adapter.RegistrationTimings;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.node.membership.Durability;
+import io.hotpair.engine.kernel.node.membership.PeerTimeouts;
 import io.hotpair.engine.kernel.node.membership.Probation;
 import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
@@ -58,6 +59,10 @@ public final class RunParameters {
   private final int nodes;
   private final int clients;
   private final Durability durability;
+
+  /** The one node with mapped durability among nodes with forced durability, or -1. */
+  private final int mappedId;
+
   private final Map<Fault, Long> meanIntervalNs = new EnumMap<>(Fault.class);
   private final long safetyNs;
   private final long stepNs;
@@ -173,6 +178,10 @@ public final class RunParameters {
     draw(Fault.PAUSE, allowed, isFocused ? 0 : share, frequencyNs / 4, random);
     draw(Fault.SHUTDOWN, allowed, share, frequencyNs, random);
     draw(Fault.SPLIT_BATCH, allowed, isFocused ? 0 : 0.5, frequencyNs / 2, random);
+    boolean isMixed =
+        isInjected.test(InjectedBug.OVERLAP_FSYNCS_WITH_A_MAPPED_STANDBY)
+            || (stress == null && durability == Durability.FORCED && random.happens(0.3));
+    mappedId = isMixed ? random.below(nodes) : -1;
   }
 
   /** Every real cluster prunes its logs sooner or later, so most runs should. */
@@ -201,14 +210,15 @@ public final class RunParameters {
     return meanIntervalNs.get(fault);
   }
 
-  public PipelineSettings pipelineSettings(ClusterConfiguration configuration, int maxClients) {
+  public PipelineSettings pipelineSettings(
+      int nodeId, ClusterConfiguration configuration, int maxClients) {
     return new PipelineSettings(
         64,
         1 << 16,
         configuration,
         maxClients,
         sessionTimeoutNs,
-        durability,
+        durability(nodeId),
         new PipelineSettings.Waits(20 * MS, ackHoldNs, secondAnswerNs, 1));
   }
 
@@ -218,7 +228,13 @@ public final class RunParameters {
 
   public ProtocolSettings protocolSettings() {
     return new ProtocolSettings(
-        4 * MS, 5 * MS, 60 * MS, 16, 20 * MS, 200 * MS, new Probation.Limits(400 * MS, 8 * MS));
+        4 * MS,
+        5 * MS,
+        new PeerTimeouts(60 * MS, 60 * MS, 10 * MS),
+        16,
+        20 * MS,
+        200 * MS,
+        new Probation.Limits(400 * MS, 8 * MS));
   }
 
   public AdapterSettings adapterSettings() {
@@ -255,8 +271,8 @@ public final class RunParameters {
     return clients;
   }
 
-  public Durability durability() {
-    return durability;
+  public Durability durability(int nodeId) {
+    return nodeId == mappedId ? Durability.MAPPED : durability;
   }
 
   /**
@@ -311,7 +327,7 @@ public final class RunParameters {
             + " us, loss %.3f, faults last %d ms, down for %d ms, an operation every %.1f ms%s",
         nodes,
         clients,
-        durability,
+        mappedId < 0 ? durability : durability + " except node " + mappedId,
         deployment,
         meanIntervalNs.keySet(),
         safetyNs / MS,

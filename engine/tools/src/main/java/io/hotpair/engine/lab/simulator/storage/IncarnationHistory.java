@@ -11,6 +11,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 public final class IncarnationHistory {
 
   private final Long2LongHashMap maxAppended = new Long2LongHashMap(-1);
+  private final Long2LongHashMap maxFsynced = new Long2LongHashMap(-1);
   private final Long2ObjectHashMap<SimDisk> disks = new Long2ObjectHashMap<>();
   private long incarnation;
   private long foundLast;
@@ -31,6 +32,16 @@ public final class IncarnationHistory {
     if (incarnation != 0) {
       maxAppended.put(incarnation, Math.max(maxAppended.get(incarnation), formerLast));
     }
+  }
+
+  /** Records how far the journal is fsynced at the end of a step, or at a crash inside the step. */
+  public void onFsynced(long last) {
+    maxFsynced.put(incarnation, Math.max(maxFsynced.get(incarnation), last));
+  }
+
+  /** Returns the highest sequence that an incarnation has fsynced. */
+  public long maxFsynced(long ofIncarnation) {
+    return maxFsynced.get(ofIncarnation);
   }
 
   public void onEnd(long last) {

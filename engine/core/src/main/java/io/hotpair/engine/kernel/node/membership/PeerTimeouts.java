@@ -1,0 +1,37 @@
+package io.hotpair.engine.kernel.node.membership;
+
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * How long a node waits for a peer. The times follow from the failure-detection timeout, so an
+ * operator who has raised that for a distant peer or a slow disk has raised these too. None of them
+ * affects safety.
+ *
+ * @param silenceNs how long a joining replica may send nothing. Commits wait this long for a
+ *     replica that dies during its admission.
+ * @param answerNs how long a joining replica that is alive may take to echo a probe, or to append
+ *     its Admit record.
+ * @param roundTripNs the longest round trip that is expected between two healthy nodes.
+ */
+@NullMarked
+public record PeerTimeouts(long silenceNs, long answerNs, long roundTripNs) {
+  /** A lower failure-detection timeout shortens nothing, because a joining replica is cold. */
+  public static final PeerTimeouts LEAST = new PeerTimeouts(100_000_000, 100_000_000, 10_000_000);
+
+  /** On each node, a message can wait for one fsync before it is read, and then causes another. */
+  private static final int FSYNCS_IN_ROUND_TRIP = 4;
+
+  public PeerTimeouts {
+    if (silenceNs <= 0 || answerNs <= 0 || roundTripNs <= 0) {
+      throw new IllegalArgumentException("the timeouts for peers must be positive");
+    }
+  }
+
+  /** Derives the times from the minimum and the maximum failure-detection timeout. */
+  public static PeerTimeouts of(long floorNs, long ceilingNs, Durability durability) {
+    int waits = durability == Durability.MAPPED ? 1 : FSYNCS_IN_ROUND_TRIP;
+    long silenceNs = Math.max(LEAST.silenceNs, Math.max(floorNs, ceilingNs));
+    return new PeerTimeouts(
+        silenceNs, waits * silenceNs, waits * Math.max(LEAST.roundTripNs, floorNs / 2));
+  }
+}
