@@ -295,7 +295,9 @@ public final class Replica implements AutoCloseable {
       // With a full heap, each allocation would first wait for full collections.
       if (!(error instanceof OutOfMemoryError)) {
         reported =
-            new StorageRepair(StoragePlan.of(context.plan), new LocalStorage(context.plan))
+            new StorageRepair(
+                    StoragePlan.of(context.plan),
+                    new LocalStorage(context.plan, () -> wiring.driver()))
                 .onFailure(error);
       }
     } finally {

@@ -11,9 +11,11 @@ import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.journal.directory.SetAside;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.journal.writer.SegmentedJournal;
+import io.hotpair.transport.driver.MediaDriverLauncher;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
@@ -22,9 +24,12 @@ import org.agrona.concurrent.SystemNanoClock;
 public final class LocalStorage implements StoragePort {
   private final ReplicaPlan plan;
   private final ReplicaSettings settings;
+  private final Supplier<MediaDriverLauncher> driver;
   private ChronicleJournal journal;
 
-  public LocalStorage(ReplicaPlan plan) {
+  /** The driver is asked for only if a repair needs the network. */
+  public LocalStorage(ReplicaPlan plan, Supplier<MediaDriverLauncher> driver) {
+    this.driver = driver;
     this.plan = plan;
     settings = plan.settings();
   }
@@ -89,6 +94,6 @@ public final class LocalStorage implements StoragePort {
         settings.clusterName,
         settings.nodeId,
         besides,
-        new PeerSearch(plan)::isPeerServing);
+        () -> new PeerSearch(plan, driver.get()).isPeerServing());
   }
 }

@@ -2,7 +2,6 @@ package io.hotpair.engine.internal.storage;
 
 import io.hotpair.engine.internal.adapter.RepairAdapter;
 import io.hotpair.engine.internal.host.HostProcess;
-import io.hotpair.engine.internal.host.NetworkWarnings;
 import io.hotpair.engine.internal.host.OtherClusters;
 import io.hotpair.engine.internal.launch.ReplicaPlan;
 import io.hotpair.engine.internal.launch.ReplicaSettings;
@@ -28,8 +27,10 @@ final class PeerSearch {
   private final ReplicaPlan plan;
   private final ReplicaSettings settings;
   private final HostProcess process;
+  private final MediaDriverLauncher driver;
 
-  PeerSearch(ReplicaPlan plan) {
+  PeerSearch(ReplicaPlan plan, MediaDriverLauncher driver) {
+    this.driver = driver;
     this.plan = plan;
     settings = plan.settings();
     process = plan.threading().process();
@@ -51,8 +52,8 @@ final class PeerSearch {
         new RepairProbe(
             settings.nodeId, membership.registerId(), membership.version(), storedView());
     if (process != null) {
-      MediaDriverLauncher driver = process.driver();
-      ControlListener listener = process.call(() -> listen(driver, probe, cluster));
+
+      ControlListener listener = process.call(() -> listen(probe, cluster));
       try {
         return await(
             probe,
@@ -69,10 +70,7 @@ final class PeerSearch {
             });
       }
     }
-    NetworkWarnings warnings = new NetworkWarnings(plan.log());
-    try (MediaDriverLauncher driver =
-            settings.host.driver().forNode(settings.nodeId, warnings::add);
-        ControlListener listener = listen(driver, probe, cluster)) {
+    try (ControlListener listener = listen(probe, cluster)) {
       return await(
           probe,
           () -> {
@@ -88,7 +86,7 @@ final class PeerSearch {
     }
   }
 
-  private ControlListener listen(MediaDriverLauncher driver, RepairProbe probe, ClusterId cluster) {
+  private ControlListener listen(RepairProbe probe, ClusterId cluster) {
     return new ControlListener(
         driver.aeron(),
         settings.host.topology(),

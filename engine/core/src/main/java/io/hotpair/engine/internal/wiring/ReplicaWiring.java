@@ -23,6 +23,7 @@ import io.hotpair.engine.internal.host.HostProcess;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.host.OtherClusters;
 import io.hotpair.engine.internal.host.OtherVersions;
+import io.hotpair.engine.internal.launch.DriverLaunch;
 import io.hotpair.engine.internal.launch.ReplicaPlan;
 import io.hotpair.engine.internal.launch.ReplicaResources;
 import io.hotpair.engine.internal.launch.ReplicaSettings;
@@ -73,6 +74,7 @@ import java.util.function.Supplier;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.SystemNanoClock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Wires a replica together: its storage, the media driver, the node, the network and the threads.
@@ -116,8 +118,16 @@ public final class ReplicaWiring {
     settings = plan.settings();
     process = plan.threading().process();
     log = plan.log();
-    LocalStorage storage = new LocalStorage(plan);
-    files = opened(new StorageRepair(StoragePlan.of(plan), storage).open());
+    DriverLaunch launch = process == null ? new DriverLaunch(this::launchDriver) : null;
+    LocalStorage storage = new LocalStorage(plan, launch == null ? process::driver : launch::await);
+    try {
+      files = opened(new StorageRepair(StoragePlan.of(plan), storage).open());
+    } catch (RuntimeException | Error e) {
+      if (launch != null) {
+        launch.discard();
+      }
+      throw e;
+    }
     journal = storage.journal();
     snapshots = files.snapshots();
     log.event(
@@ -128,7 +138,7 @@ public final class ReplicaWiring {
         journal.lastSequence(),
         "build",
         Build.CURRENT);
-    driver = openDriver();
+    driver = openDriver(launch);
     // A dedicated apply thread must not wait for the driver, which the sequencing thread runs.
     Runnable sender = settings.host.threads().isShared() ? driver::send : driver::wake;
     output = new TransportPeerOutput(settings.nodeId, driver::invoke, driver::invokeInARow, sender);
@@ -189,9 +199,13 @@ public final class ReplicaWiring {
     return ThreadLocalRandom.current().nextLong(LinkSession.END_OF_IDS, 0);
   }
 
-  private MediaDriverLauncher openDriver() {
-    if (process == null) {
-      return opened(plan.profile().driver().apply(settings, failure::onError));
+  private MediaDriverLauncher launchDriver() {
+    return plan.profile().driver().apply(settings, failure::onError);
+  }
+
+  private MediaDriverLauncher openDriver(@Nullable DriverLaunch launch) {
+    if (launch != null) {
+      return opened(launch.await());
     }
     opened(process.listen(failure::onError));
     return process.driver();

@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.node;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.node.catchup.CatchUp;
 import io.hotpair.engine.kernel.node.links.LinkFeeds;
+import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.FollowedTimeline;
 import io.hotpair.engine.kernel.node.membership.NodeState;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
@@ -270,7 +271,10 @@ public final class Node implements AutoCloseable {
     pipeline.onTime(nowNs);
     int work = views.onDuty(nowNs) + pipeline.replay();
     work += pipeline.isReplayed() ? producers.poll() : 0;
-    pipeline.budget().beginWork(sharedRole.isAnswering());
+    // With forced durability, whatever is left for the next cycle waits for a whole fsync.
+    pipeline
+        .budget()
+        .beginWork(sharedRole.isAnswering() && settings.durability() != Durability.FORCED);
     work += pipeline.journal(nowNs);
     if (!isTimeKnown || nowNs - nextTickNs >= 0) {
       nextTickNs = nowNs + TICK_INTERVAL_NS;
