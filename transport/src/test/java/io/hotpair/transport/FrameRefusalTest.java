@@ -64,7 +64,7 @@ class FrameRefusalTest {
   }
 
   static Stream<Map.Entry<String, byte[]>> releasedFrames() {
-    return Stream.of(5, 6, 7)
+    return Stream.of(5, 6, 7, 8)
         .flatMap(version -> FrameSamples.ofVersion(version).entrySet().stream());
   }
 
@@ -153,6 +153,18 @@ class FrameRefusalTest {
       FrameCheck.markCompatible(new UnsafeBuffer(frame));
       assertArrayEquals(FrameSamples.ofVersion(6).get(name), frame, name);
     }
+  }
+
+  @Test
+  void shouldSendALaterMessageWithTheVersionThatAddedIt() {
+    byte[] confirm = FrameSamples.all().get("Confirm");
+    FrameCheck.markCompatible(new UnsafeBuffer(confirm));
+    assertArrayEquals(FrameSamples.ofVersion(8).get("Confirm"), confirm);
+
+    UnsafeBuffer pause = new UnsafeBuffer(new byte[HEADER_LENGTH + PauseEncoder.BLOCK_LENGTH]);
+    new PauseEncoder().wrapAndApplyHeader(pause, 0, new MessageHeaderEncoder());
+    FrameCheck.markCompatible(pause);
+    assertEquals(7, pause.getByte(VERSION_OFFSET));
   }
 
   /** Pause is no sample, because it never reaches the listener. */
@@ -264,7 +276,7 @@ class FrameRefusalTest {
           "SessionCheck" ->
           ingress.onFrame(buffer, MARGIN, frame.length);
       case "Answer", "AnswerBatch" -> answers.onFrame(buffer, MARGIN, frame.length);
-      case "CatchUp", "SnapshotChunk", "Relayed", "RelayRequest" ->
+      case "CatchUp", "SnapshotChunk", "Relayed", "RelayRequest", "Forced" ->
           catchUp.onFrame(buffer, MARGIN, frame.length);
       default -> control.onFrame(buffer, MARGIN, frame.length);
     }
@@ -291,6 +303,11 @@ class FrameRefusalTest {
         int nodeId, int targetId, long sessionId, DirectBuffer buffer, int offset, int length) {
       hear(nodeId, targetId, sessionId, bytes(buffer, offset, length));
       return true;
+    }
+
+    @Override
+    public void onForced(int nodeId, long incarnation) {
+      hear(nodeId, incarnation);
     }
 
     @Override

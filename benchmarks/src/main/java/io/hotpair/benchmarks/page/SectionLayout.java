@@ -251,7 +251,7 @@ record SectionLayout(String title, String method, List<Row> rows) {
         """
         The benchmark freezes the primary or the leader with SIGSTOP, as if its host had hung, and resumes it after the failover. Both systems
         must wait for a timeout. Aeron Cluster's is 100 ms, as above. Hotpair's [adapts](tuning.md#the-failure-detection-timeout) to the heartbeats, and
-        each fault follows at least 7 s of calm. After a start or a stall, the gap is 100 ms or more, as the [fault matrix](#faults) shows.
+        each fault follows at least 7 s of calm. After a start, the gap is 100 ms or more, as the [fault matrix](#faults) shows.
         """,
         FAILOVER);
   }

@@ -57,6 +57,7 @@ import io.hotpair.transport.sbe.ConfirmDecoder;
 import io.hotpair.transport.sbe.ConfirmEncoder;
 import io.hotpair.transport.sbe.FollowDecoder;
 import io.hotpair.transport.sbe.FollowEncoder;
+import io.hotpair.transport.sbe.ForcedEncoder;
 import io.hotpair.transport.sbe.HeartbeatDecoder;
 import io.hotpair.transport.sbe.HeartbeatEncoder;
 import io.hotpair.transport.sbe.JoinDecoder;
@@ -185,6 +186,10 @@ public final class MessageTargets {
                     new RelayRequestEncoder()::wrapAndApplyHeader,
                     RelayRequestEncoder::limit,
                     e -> e.sessionId(1)),
+                encode(
+                    new ForcedEncoder()::wrapAndApplyHeader,
+                    ForcedEncoder::limit,
+                    e -> e.incarnation(1)),
                 encode(
                     new SnapshotChunkEncoder()::wrapAndApplyHeader,
                     SnapshotChunkEncoder::limit,
@@ -603,6 +608,11 @@ public final class MessageTargets {
     public boolean onRelayed(
         int nodeId, int targetId, long sessionId, DirectBuffer buffer, int offset, int length) {
       return take(Target.copy(buffer, offset, length));
+    }
+
+    @Override
+    public void onForced(int nodeId, long incarnation) {
+      take(incarnation);
     }
 
     @Override

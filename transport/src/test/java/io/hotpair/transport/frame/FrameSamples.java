@@ -11,6 +11,7 @@ import io.hotpair.transport.sbe.AnsweredEncoder;
 import io.hotpair.transport.sbe.CatchUpEncoder;
 import io.hotpair.transport.sbe.CatchUpRequestEncoder;
 import io.hotpair.transport.sbe.ConfirmEncoder;
+import io.hotpair.transport.sbe.ForcedEncoder;
 import io.hotpair.transport.sbe.HeartbeatEncoder;
 import io.hotpair.transport.sbe.JoinEncoder;
 import io.hotpair.transport.sbe.KeepAliveEncoder;
@@ -239,6 +240,8 @@ public final class FrameSamples {
     RelayRequestEncoder request = new RelayRequestEncoder().wrapAndApplyHeader(buffer, 0, header);
     keep(
         "RelayRequest", buffer, request.nodeId(0).sessionId(1).isWanted((short) 1).encodedLength());
+    ForcedEncoder forced = new ForcedEncoder().wrapAndApplyHeader(buffer, 0, header);
+    keep("Forced", buffer, forced.nodeId(1).incarnation(2).encodedLength());
     KeepAliveEncoder keepAlive = new KeepAliveEncoder().wrapAndApplyHeader(buffer, 0, header);
     keep("KeepAlive", buffer, keepAlive.sessionId(1).encodedLength());
     AnsweredEncoder answered = new AnsweredEncoder().wrapAndApplyHeader(buffer, 0, header);

@@ -205,7 +205,7 @@ public enum Setting {
       "Minimum failure-detection timeout: how long a node must be silent before the watchdog"
           + " suspects it.",
       "the duty threads have dedicated cores. You can then shorten a failover by"
-          + " lowering the timeout to between a few hundred and 2000 microseconds"),
+          + " lowering this minimum, and `hotpair.patience.ceiling.us`, to between 5000 and 10000 microseconds"),
   HEARTBEAT_INTERVAL_US(
       Task.FAILOVER,
       "hotpair.heartbeat.interval.us",
@@ -469,8 +469,9 @@ public enum Setting {
       time(MICROSECONDS, 1, 60_000_000),
       "100000",
       "Maximum failure-detection timeout. The watchdog uses this value until it has"
-          + " measured heartbeat gaps for five seconds, and for a node that has just joined."
-          + " It must be at least `hotpair.patience.floor.us`, to which the default rises."),
+          + " measured heartbeat gaps for five seconds, and for a second after a new process has joined."
+          + " It must be at least `hotpair.patience.floor.us`, to which the default rises."
+          + " On a node, a value above 100 ms also extends the admission timeout."),
   PATIENCE_MARGIN(
       Task.EXPERT,
       "hotpair.patience.margin",
@@ -483,7 +484,8 @@ public enum Setting {
       "hotpair.patience.quantile",
       new SettingType.Decimal(0.5, 1),
       "0.99999",
-      "Quantile of the heartbeat gaps from which the failure-detection timeout is computed."),
+      "Quantile of the heartbeat gaps from which the failure-detection timeout is computed."
+          + " Unless it is 1, the two longest gaps of the last 10 to 20 seconds are left out."),
   PATIENCE_START_MS(
       Task.EXPERT,
       "hotpair.patience.start.ms",

@@ -313,8 +313,10 @@ public final class Replica implements AutoCloseable {
 
   private ReplicaThreads startAfterFirstWarmUp() {
     // A replay runs the same code as the priming, and the cluster may lack a standby meanwhile.
-    boolean hasRecords = wiring.journal().lastSequence() > 0;
-    if (hasRecords || settings.warmUp == WarmUpMode.OFF || settings.warmUp == WarmUpMode.FAILOVER) {
+
+    if (wiring.hasRecordsToReplay()
+        || settings.warmUp == WarmUpMode.OFF
+        || settings.warmUp == WarmUpMode.FAILOVER) {
       return wiring.start(this::onDivergence, () -> {});
     }
     try (LaunchWarmUp first = LaunchWarmUp.start(settings.directory.resolve(STAGE), log)) {

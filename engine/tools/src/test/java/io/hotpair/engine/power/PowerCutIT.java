@@ -36,7 +36,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Cuts the power of a cluster under load, on real file systems. See CONTRIBUTING.md. */
-@Tag("gate")
 class PowerCutIT {
   private static final int MINUTES = Integer.getInteger("power.minutes", 0);
   private static final String FILE_SYSTEM = System.getProperty("power.fs", "ext4");
@@ -72,12 +71,16 @@ class PowerCutIT {
     return MINUTES == 0 ? List.of("forced") : List.of("mapped", "forced-when-alone", "forced");
   }
 
+  @Tag("gate")
   @ParameterizedTest
   @MethodSource("durabilities")
   @Timeout(value = 1, unit = TimeUnit.DAYS) // every step has its own timeout
   void shouldLoseOnlyWhatTheDurabilityModeAllows(String durability) throws IOException {
-    startCluster(durability);
+    startCluster(durability, durability);
     long endNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(MINUTES);
+    if (PoweredHost.OLDER_JARS != null) {
+      cutAndRecover(Cut.PRIMARY, durability); // the next cut hits a pair of two builds
+    }
     cutAndRecover(Cut.ALL, durability);
     cutAndRecover(Cut.PRIMARY, durability);
     while (System.nanoTime() - endNs < 0) {
@@ -85,6 +88,16 @@ class PowerCutIT {
     }
   }
 
+  /** The node with forced durability has every acknowledged operation, whichever role it has. */
+  @Test
+  void shouldLoseNothingIfOnlyOneNodeIsForced() throws IOException {
+    startCluster("forced", "mapped");
+    cutAndRecover(Cut.ALL, "forced");
+    cutAndRecover(Cut.PRIMARY, "forced");
+    cutAndRecover(Cut.ALL, "forced");
+  }
+
+  @Tag("gate")
   @Test
   void shouldKeepFilesThatWereSetAside() throws IOException {
     Path node = directory.resolve("node");
@@ -109,12 +122,11 @@ class PowerCutIT {
     CloseHelper.closeAll(load, watchdog, () -> CloseHelper.closeAll(nodes));
   }
 
-  private void startCluster(String durability) throws IOException {
+  private void startCluster(String... durabilities) throws IOException {
     Path file =
         Files.write(
             directory.resolve("hotpair.properties"),
             List.of(
-                "hotpair.durability=" + durability,
                 "hotpair.service=" + ChainService.class.getName(),
                 "hotpair.port.base=" + FreePorts.findBase(),
                 "hotpair.patience.floor.us=" + TestTimeouts.FAILURE_DETECTION_US,
@@ -134,7 +146,8 @@ class PowerCutIT {
               FILE_SYSTEM,
               "node",
               config,
-              "--set=hotpair.node.id=" + id));
+              "--set=hotpair.node.id=" + id,
+              "--set=hotpair.durability=" + durabilities[id]));
     }
     watchdog.boot("--create");
     for (PoweredHost node : nodes) {
@@ -165,7 +178,7 @@ class PowerCutIT {
     Files.delete(position);
     for (PoweredHost victim : victims) {
       if (nodes.contains(victim)) {
-        verifyFilesOf(victim, durability);
+        verifyFilesOf(victim);
       }
       victim.boot();
     }
@@ -231,11 +244,11 @@ class PowerCutIT {
   }
 
   /** The tools must read everything as the power cut left it, before the node has run again. */
-  private static void verifyFilesOf(PoweredHost node, String durability) {
+  private static void verifyFilesOf(PoweredHost node) {
     CommandRun run = CommandRun.of("journal", "verify", node.data().toString());
     // Outputs can reach the disk before their records. The node's next start removes them.
     boolean areOutputsAhead =
-        !durability.equals("forced")
+        !node.options().contains("--set=hotpair.durability=forced")
             && run.err().matches("(?s).*output \\d+ comes from .* which is not in the journal.*");
     assertTrue(run.exitCode() == 0 || areOutputsAhead, run.out() + run.err());
     Path givenUp = node.data().resolve(SetAside.DIRECTORY_NAME);

@@ -19,6 +19,9 @@ import java.util.concurrent.TimeUnit;
 
 /** A node or a watchdog, as a process with its own disk and its own boot id. */
 final class PoweredHost implements AutoCloseable {
+  /** A directory with the jars of an earlier release, which runs until the first cut, or null. */
+  static final String OLDER_JARS = System.getProperty("power.older");
+
   private static final String BOOT =
       """
       set -e
@@ -63,9 +66,12 @@ final class PoweredHost implements AutoCloseable {
     events = new EventTail(data().resolve(root.getFileName() + "-events.jsonl"));
     events.poll(earlier -> {});
     role = "";
+    List<String> launcher = CommandRun.launcher();
+    if (process == null && OLDER_JARS != null) {
+      launcher.set(launcher.indexOf("-cp") + 1, OLDER_JARS + "/*");
+    }
     process =
-        Program.of(
-                "unshare", "-m", "sh", "-c", BOOT, root, CommandRun.launcher(), verb, options, more)
+        Program.of("unshare", "-m", "sh", "-c", BOOT, root, launcher, verb, options, more)
             .start(log());
   }
 

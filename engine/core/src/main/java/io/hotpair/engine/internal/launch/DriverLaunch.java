@@ -10,8 +10,9 @@ import org.jspecify.annotations.NullMarked;
 
 /** Launches a node's media driver on another thread, while the caller opens the storage. */
 @NullMarked
-public final class DriverLaunch {
+public final class DriverLaunch implements AutoCloseable {
   private final CompletableFuture<MediaDriverLauncher> driver;
+  private boolean isClosed;
 
   public DriverLaunch(Supplier<MediaDriverLauncher> launch) {
     driver =
@@ -29,11 +30,12 @@ public final class DriverLaunch {
     }
   }
 
-  /**
-   * Waits for the driver and closes it. A failed launch is ignored, because the caller has an error
-   * of its own.
-   */
-  public void discard() {
-    driver.thenAccept(MediaDriverLauncher::close).exceptionally(error -> null).join();
+  /** Waits for the driver and closes it, once. Only {@link #await} reports a failed launch. */
+  @Override
+  public void close() {
+    if (!isClosed) {
+      isClosed = true;
+      driver.thenAccept(MediaDriverLauncher::close).exceptionally(error -> null).join();
+    }
   }
 }

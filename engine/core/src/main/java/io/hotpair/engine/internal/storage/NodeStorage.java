@@ -128,6 +128,11 @@ public final class NodeStorage implements AutoCloseable {
     return journal;
   }
 
+  /** Returns whether the journal has records beyond the snapshot from which the node starts. */
+  public boolean hasRecordsToReplay() {
+    return journal.lastSequence() > (base == null ? 0 : base.sequence());
+  }
+
   public NodeSnapshots snapshots() {
     return snapshots;
   }

@@ -118,16 +118,9 @@ public final class ReplicaWiring {
     settings = plan.settings();
     process = plan.threading().process();
     log = plan.log();
-    DriverLaunch launch = process == null ? new DriverLaunch(this::launchDriver) : null;
+    DriverLaunch launch = process == null ? opened(new DriverLaunch(this::launchDriver)) : null;
     LocalStorage storage = new LocalStorage(plan, launch == null ? process::driver : launch::await);
-    try {
-      files = opened(new StorageRepair(StoragePlan.of(plan), storage).open());
-    } catch (RuntimeException | Error e) {
-      if (launch != null) {
-        launch.discard();
-      }
-      throw e;
-    }
+    files = opened(new StorageRepair(StoragePlan.of(plan), storage).open());
     journal = storage.journal();
     snapshots = files.snapshots();
     log.event(
@@ -169,6 +162,10 @@ public final class ReplicaWiring {
     return journal;
   }
 
+  public boolean hasRecordsToReplay() {
+    return files.hasRecordsToReplay();
+  }
+
   public EpochNanoClock epochClock() {
     return epochClock;
   }
@@ -205,7 +202,7 @@ public final class ReplicaWiring {
 
   private MediaDriverLauncher openDriver(@Nullable DriverLaunch launch) {
     if (launch != null) {
-      return opened(launch.await());
+      return opened(launch).await(); // added again, so that the driver closes before the storage
     }
     opened(process.listen(failure::onError));
     return process.driver();

@@ -158,7 +158,7 @@ class SuspicionTest {
     cluster.run(MS);
     assertTrue(cluster.hasEvent("cleared 2.1"));
     long raisedNs = cluster.watchdog.node(2).patienceNs(cluster.nowNs);
-    assertTrue(raisedNs > 20 * MS, "twice the learned patience, not " + raisedNs);
+    assertEquals(4 * MS, raisedNs, "twice the learned timeout, which the stall has not raised");
     assertEquals(2 * MS, cluster.watchdog.node(1).patienceNs(cluster.nowNs));
     cluster.run(cluster.timings.penaltyDecayNs());
     long laterNs = cluster.nowNs + 2 * cluster.timings.patienceWindowNs();
@@ -201,6 +201,19 @@ class SuspicionTest {
     cluster.node(0).kill();
     long tookNs = cluster.runUntilVersion(5, 100 * MS);
     assertTrue(tookNs < 10 * MS, "took " + tookNs);
+  }
+
+  @Test
+  void shouldNotUseTheCeilingWhenAFormerMemberHasReturned() {
+    FakeCluster cluster = FakeCluster.allHot(2);
+    cluster.node(1).isRunning = false;
+    cluster.runUntilVersion(3, 100 * MS);
+    cluster.node(1).isRunning = true;
+    cluster.run(MS);
+    cluster.admit(1);
+    cluster.node(0).isRunning = false;
+    long tookNs = cluster.runUntilVersion(5, 100 * MS);
+    assertTrue(tookNs < 3 * MS, "took " + tookNs);
   }
 
   @Test

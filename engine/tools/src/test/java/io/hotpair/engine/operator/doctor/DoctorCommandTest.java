@@ -189,6 +189,18 @@ class DoctorCommandTest {
         "hotpair.transfer.window.bytes = 8388608");
   }
 
+  @Test
+  void shouldFailNodesThatAreTooFarApartForTheirTimeouts() {
+    Probe.Sample far = new Probe.Sample(110_000_000, 0);
+    Setup usual = Setup.of(Settings.defaults());
+    Finding finding = new Timing(usual, usual.address(), far).roundTrip();
+    assertTrue(finding.isFailure());
+    assertContains(finding.text(), "hotpair.patience.floor.us to at least 330000");
+
+    Setup remedied = Setup.of(Settings.defaults().with(Setting.PATIENCE_FLOOR_US, 330_000));
+    assertFalse(new Timing(remedied, remedied.address(), far).roundTrip().isFailure());
+  }
+
   private HostChecks hostChecks() {
     return new HostChecks(
         Setup.of(Settings.defaults().with(Setting.CHANNEL, "unicast")), new Kernel(directory));

@@ -18,9 +18,6 @@ public record PeerTimeouts(long silenceNs, long answerNs, long roundTripNs) {
   /** A lower failure-detection timeout shortens nothing, because a joining replica is cold. */
   public static final PeerTimeouts LEAST = new PeerTimeouts(100_000_000, 100_000_000, 10_000_000);
 
-  /** On each node, a message can wait for one fsync before it is read, and then causes another. */
-  private static final int FSYNCS_IN_ROUND_TRIP = 4;
-
   public PeerTimeouts {
     if (silenceNs <= 0 || answerNs <= 0 || roundTripNs <= 0) {
       throw new IllegalArgumentException("the timeouts for peers must be positive");
@@ -29,9 +26,15 @@ public record PeerTimeouts(long silenceNs, long answerNs, long roundTripNs) {
 
   /** Derives the times from the minimum and the maximum failure-detection timeout. */
   public static PeerTimeouts of(long floorNs, long ceilingNs, Durability durability) {
-    int waits = durability == Durability.MAPPED ? 1 : FSYNCS_IN_ROUND_TRIP;
+    // On each node that fsyncs, a message can wait for one fsync, and then causes another.
+    int waits =
+        switch (durability) {
+          case MAPPED -> 1;
+          case FORCED_WHEN_ALONE -> 2;
+          case FORCED -> 4;
+        };
     long silenceNs = Math.max(LEAST.silenceNs, Math.max(floorNs, ceilingNs));
     return new PeerTimeouts(
-        silenceNs, waits * silenceNs, waits * Math.max(LEAST.roundTripNs, floorNs / 2));
+        silenceNs, waits * silenceNs, Math.max(waits * LEAST.roundTripNs, floorNs / 2));
   }
 }

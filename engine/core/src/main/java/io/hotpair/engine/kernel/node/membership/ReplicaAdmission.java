@@ -69,7 +69,10 @@ public final class ReplicaAdmission {
   /** For each node, the primary's append position when the node's trial began. */
   private final long[] trialFrom = new long[NodeIds.MAX];
 
-  /** For each node, the last incarnation that a view has named, or 0. */
+  /**
+   * For each node, the last incarnation that a view has named, or 0 if it has since fallen far
+   * behind.
+   */
   private final long[] members = new long[NodeIds.MAX];
 
   /**
@@ -215,6 +218,10 @@ public final class ReplicaAdmission {
     if (!isClose(id, close[id], view, held - SLACK * lag, nowNs)) {
       close[id] = isCaughtUp ? peers.incarnation(id) : 0;
       beginTrial(id, held, nowNs);
+    }
+    long acked = holds.held(id, members[id], view.epoch());
+    if (acked > 0 && held - acked > StandbyAlignment.FAR * lag) {
+      members[id] = 0; // a replica this far behind closes its client channels
     }
     boolean hasEchoed = peers.hasEchoed(id, timeouts.answerNs(), nowNs);
     long probationNs = peers.probationNs(id);

@@ -20,7 +20,7 @@ public final class StandbyAlignment {
    * A joining replica stops preparing for membership when its lag exceeds this multiple of {@link
    * ProtocolSettings#admitLag}. With such a lag, the replica needs all its time to catch up.
    */
-  private static final int FAR = 64;
+  static final int FAR = 64;
 
   /** The next request that a standby sends to the primary. */
   public enum Wanted {

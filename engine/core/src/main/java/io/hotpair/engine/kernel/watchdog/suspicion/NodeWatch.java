@@ -92,15 +92,18 @@ public final class NodeWatch {
    * @return true if the node was suspected, so the suspicion was false
    */
   boolean onBeat(NodeReport next, boolean isSettled, long nowNs, long audibleNs) {
-    estimator.onGap(audibleNs - heardAtAudibleNs, nowNs, isSettled);
+
     maxGapNs = Math.max(maxGapNs, nowNs - heardAtNs);
     boolean wasSuspected = isSuspected();
     if (wasSuspected) {
       isEndDoubted |= hasEnded();
       endedIncarnation = 0;
-      if (isSuspicionOrdinary) {
-        penalty.onFalseSuspicion(nowNs);
-      }
+    }
+    // A stall counts once: as a penalty, or as a sample.
+    if (wasSuspected && isSuspicionOrdinary) {
+      penalty.onFalseSuspicion(nowNs);
+    } else {
+      estimator.onGap(audibleNs - heardAtAudibleNs, nowNs, isSettled);
     }
     onSign(next, nowNs, audibleNs);
     return wasSuspected;

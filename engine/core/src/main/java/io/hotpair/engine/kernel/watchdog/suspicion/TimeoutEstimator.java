@@ -14,6 +14,10 @@ import org.HdrHistogram.Histogram;
  * pp. 66-78. This class uses an empirical quantile instead of their normal distribution, because
  * gaps on a shared machine have a long tail.
  *
+ * <p>A high quantile of a few thousand gaps is simply their maximum. The two longest gaps are
+ * therefore left out, unless the quantile is 1. A lone stall then raises the timeout only as the
+ * longest gap of the last second, whereas stalls that recur are learned.
+ *
  * <p>The quantile covers the current and the previous window, so a gap counts for one to two
  * windows. The ceiling applies until there are enough samples, because the longest of a few gaps is
  * a poor predictor.
@@ -26,6 +30,7 @@ final class TimeoutEstimator {
   private static final long LEAST_NS = 1_000;
   private static final int REFRESHES_PER_WINDOW = 500;
   private static final long SPAN_NS = 500_000_000;
+  private static final int OUTLIERS = 2;
 
   private final WatchdogTimings timings;
   private final long refreshNs;
@@ -115,10 +120,19 @@ final class TimeoutEstimator {
 
   private void refresh(long nowNs) {
     refreshedNs = nowNs;
-    long ordinaryNs = sum.getValueAtPercentile(100.0 * timings.patienceQuantile());
+    long ordinaryNs = sum.getValueAtPercentile(100.0 * quantile());
     long learnedNs = interval(Math.max(ordinaryNs, Math.max(longestOfSpanNs, longestBeforeNs)));
     patienceNs =
         Math.max(timings.patienceFloorNs(), Math.min(learnedNs, timings.patienceCeilingNs()));
+  }
+
+  private double quantile() {
+    double wanted = timings.patienceQuantile();
+    // The histogram rounds a rank up, so half a sample more is a safe distance from rounding
+    // errors.
+    return wanted == 1.0
+        ? wanted
+        : Math.min(wanted, 1 - (OUTLIERS + 0.5) / Math.max(OUTLIERS + 1, sum.getTotalCount()));
   }
 
   private long interval(long gapNs) {

@@ -3,8 +3,7 @@ package io.hotpair.engine.kernel.watchdog.suspicion;
 /**
  * The watchdog's timing settings. Durations are in nanoseconds. The setters are fluent, the getters
  * document each setting, and {@link #conclude()} validates them. The defaults suit an ordinary
- * shared machine. On a server with pinned cores, a floor of a few hundred microseconds is
- * appropriate.
+ * shared machine. On a server with pinned cores, a floor of a few milliseconds is appropriate.
  */
 public final class WatchdogTimings {
   private long heartbeatIntervalNs = 200_000;

@@ -11,9 +11,10 @@ class CommitRuleTest {
 
   private final AppendPositions holds = new AppendPositions();
   private final Admission admission = new Admission();
+  private final ForcedNodes forced = new ForcedNodes(1, new PeerTable());
 
   private long committed(int self, View view, long held) {
-    return new CommitRule(self, holds, admission).committed(view, held);
+    return new CommitRule(self, holds, admission, forced).committed(view, held);
   }
 
   @Test
@@ -31,6 +32,13 @@ class CommitRuleTest {
   @Test
   void shouldNotWaitForThePrimarysAckOnAStandby() {
     assertEquals(9, committed(1, view(6, 2, 0, 0, 10, 1, 11), 9));
+  }
+
+  @Test
+  void shouldWaitForThePrimarysAckOnAForcedStandby() {
+    forced.awaitPrimary();
+    holds.onAck(0, 10, 2, 7);
+    assertEquals(7, committed(1, view(6, 2, 0, 0, 10, 1, 11), 9));
   }
 
   @Test

@@ -17,6 +17,9 @@ import io.hotpair.engine.protocol.Member;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the conditions that a joining replica must meet before commits wait for it. */
 class ReplicaAdmissionTest {
@@ -24,11 +27,15 @@ class ReplicaAdmissionTest {
   private static final long STEP_NS = SETTINGS.settleNs() / 10;
   private static final int STEPS = 9;
 
-  private final LogRig rig = new LogRig();
+  private LogRig rig;
 
   @BeforeEach
   void startAsPrimaryAlone() {
-    rig.start(SETTINGS);
+    startWith(SETTINGS);
+  }
+
+  private void startWith(ProtocolSettings settings) {
+    rig = new LogRig().start(settings);
     rig.view(view(1, 1, SELF, SELF, INCARNATION));
     rig.journal(1);
   }
@@ -74,7 +81,7 @@ class ReplicaAdmissionTest {
   void shouldRestartTheWaitAfterACancelledAdmit() {
     assertAdmittedAfterAWhile(11);
     rig.journalAdmit(1, 1, 11, 1);
-    rig.tick(SETTINGS.admitTimeoutNs());
+    rig.tick(SETTINGS.timeouts().answerNs());
     assertEquals("cancel v1 1.11", rig.output.last());
     rig.journal(1);
     rig.protocol.onCancelAdmitJournaled(1, 11);
@@ -169,6 +176,90 @@ class ReplicaAdmissionTest {
     assertEquals("admit v1 1.11", rig.output.last());
   }
 
+  @Test
+  void shouldReadmitAFormerMemberQuicklyUnlessItRelapses() {
+    addAndRemove(11);
+    assertEquals(2, stepsUntilAdmitted(11));
+    addAndRemove(11);
+    assertEquals(11, stepsUntilAdmitted(11));
+    addAndRemove(11);
+    rig.tick(2_000_000_000);
+    assertEquals(2, stepsUntilAdmitted(11));
+  }
+
+  @Test
+  void shouldGiveTheFullTrialToARestartedMember() {
+    addAndRemove(11);
+    assertEquals(11, stepsUntilAdmitted(12));
+  }
+
+  @Test
+  void shouldGiveTheFullTrialToAFormerMemberThatFellFarBehind() {
+    addAndRemove(11);
+    rig.ack(1, 11, 1, 1);
+    journal(64 * SETTINGS.admitLag() + 1);
+    rig.tick(STEP_NS);
+    assertEquals(11, stepsUntilAdmitted(11));
+  }
+
+  @Test
+  void shouldKeepTheProbationOfAFormerMember() {
+    addAndRemove(11);
+    keepClose(1, 11, 1);
+    echoOnProbation(35);
+    assertFalse(rig.output.hasSaid("admit"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "20, 100, MAPPED, false",
+    "300, 100, MAPPED, true",
+    "20, 300, MAPPED, true",
+    "20, 100, FORCED, true",
+    "5, 10, FORCED, true"
+  })
+  void shouldAdmitADistantReplicaIfTheTimeoutsAllowForIt(
+      long floorMs, long ceilingMs, Durability durability, boolean isAdmitted) {
+    restartWith(PeerTimeouts.of(floorMs * 1_000_000, ceilingMs * 1_000_000, durability));
+    for (int i = 0; i < 20; i++) {
+      rig.protocol.peers().onEcho(1, 11, rig.nowNs - 110_000_000, 0);
+      keepClose(1, 11, 1);
+    }
+    assertEquals(isAdmitted, rig.output.hasSaid("admit"));
+  }
+
+  @ParameterizedTest
+  @EnumSource(Durability.class)
+  void shouldWaitOnly100MsForAJoinerThatDies(Durability durability) {
+    restartWith(PeerTimeouts.of(20_000_000, 100_000_000, durability));
+    stepsUntilAdmitted(11);
+    rig.ack(1, 11, 1, 1);
+    rig.journalAdmit(1, 1, 11, 1);
+    rig.tick(99_000_000);
+    assertEquals("admit v1 1.11", rig.output.last());
+    rig.tick(1_000_000);
+    assertEquals("cancel v1 1.11", rig.output.last());
+  }
+
+  private void restartWith(PeerTimeouts timeouts) {
+    startWith(SETTINGS.with(timeouts, Probation.Limits.NONE));
+  }
+
+  private void addAndRemove(long incarnation) {
+    long version = rig.protocol.view().version();
+    rig.view(view(version + 1, 1, SELF, SELF, INCARNATION, 1, incarnation));
+    rig.view(view(version + 2, 1, SELF, SELF, INCARNATION));
+    rig.output.said.clear();
+  }
+
+  private int stepsUntilAdmitted(long incarnation) {
+    int steps = 0;
+    for (; steps < 100 && !rig.output.hasSaid("admit"); steps++) {
+      keepClose(1, incarnation, 1);
+    }
+    return steps;
+  }
+
   private void keepCloseHavingApplied(long applied) {
     rig.ack(1, 11, 1, rig.epochs.lastSequence(), applied);
     rig.protocol.isNewerView(SELF, INCARNATION, 1, rig.nowNs);
@@ -184,7 +275,7 @@ class ReplicaAdmissionTest {
 
   private void ackAndWait(long held) {
     rig.ack(1, 11, 1, held);
-    rig.tick(SETTINGS.admitTimeoutNs() * 2 / 3);
+    rig.tick(SETTINGS.timeouts().answerNs() * 2 / 3);
   }
 
   private StoredRegister registerOnAHungDisk(Member replica) {

@@ -18,7 +18,7 @@ class SwitchoverDelayTest {
   private static final View PRESENT = new View(7, 2, 0, List.of(OLD, SELF));
   private static final View MOVED = new View(8, 3, 1, List.of(OLD, SELF));
 
-  private final SwitchoverDelay switchoverDelay = new SwitchoverDelay();
+  private final SwitchoverDelay switchoverDelay = new SwitchoverDelay(PeerTimeouts.LEAST);
 
   @Test
   void shouldWaitForTheLastSequenceOfTheOldPrimary() {
@@ -37,6 +37,15 @@ class SwitchoverDelayTest {
     assertTrue(switchoverDelay.mustDelay(MOVED, PRESENT, SELF, 4 * MS));
     assertNull(switchoverDelay.due(100, 9 * MS));
     assertEquals(MOVED, switchoverDelay.due(100, 10 * MS));
+  }
+
+  @Test
+  void shouldWaitForHalfOfALongFailureDetectionTimeout() {
+    SwitchoverDelay distant =
+        new SwitchoverDelay(PeerTimeouts.of(300 * MS, 300 * MS, Durability.FORCED));
+    assertTrue(distant.mustDelay(MOVED, PRESENT, SELF, 0));
+    assertNull(distant.due(100, 149 * MS));
+    assertEquals(MOVED, distant.due(100, 150 * MS));
   }
 
   @Test

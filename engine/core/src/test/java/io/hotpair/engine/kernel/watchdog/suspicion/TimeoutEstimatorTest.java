@@ -49,11 +49,25 @@ class TimeoutEstimatorTest {
   }
 
   @Test
-  void shouldLearnTheLongestGapThoughItCameOnlyOnceInManyThousand() {
+  void shouldForgetTwoStallsWithinASecondButLearnTheThird() {
+    beat(BEAT_NS, LEARNED_BEATS);
+    for (long stallMs : new long[] {40, 30}) {
+      beat(stallMs * MS, 1);
+      beat(BEAT_NS, 11_000);
+      assertEquals(timings.patienceFloorNs(), estimator.patienceNs());
+    }
+    beat(15 * MS, 1);
+    beat(BEAT_NS, 40_000);
+    assertEquals(30 * MS, estimator.patienceNs(), MS);
+  }
+
+  @Test
+  void shouldLearnASingleStallIfTheQuantileIsOne() {
+    timings.patienceQuantile(1);
     beat(BEAT_NS, 40_000);
     beat(15 * MS, 1);
     beat(BEAT_NS, 40_000);
-    assertTrue(estimator.patienceNs() > 20 * MS, "patience " + estimator.patienceNs());
+    assertEquals(30 * MS, estimator.patienceNs(), MS);
   }
 
   @Test

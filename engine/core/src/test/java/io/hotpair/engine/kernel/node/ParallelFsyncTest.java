@@ -1,0 +1,234 @@
+package io.hotpair.engine.kernel.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.hotpair.engine.internal.warmup.QuietEvents;
+import io.hotpair.engine.kernel.model.ClusterConfiguration;
+import io.hotpair.engine.kernel.model.RulesFeature;
+import io.hotpair.engine.kernel.node.membership.Durability;
+import io.hotpair.engine.kernel.node.membership.PeerTable;
+import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
+import io.hotpair.engine.kernel.node.ports.NodeClocks;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
+import io.hotpair.engine.kernel.node.ports.NodeSettings;
+import io.hotpair.engine.kernel.node.ports.PeerOutput;
+import io.hotpair.engine.kernel.node.ports.PipelineSettings;
+import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.engine.kernel.state.AnswerChannel;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.journal.Journal;
+import io.hotpair.journal.writer.ChronicleJournal;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests D1 on two nodes with real journals. The standby runs while the primary's fsync lasts. */
+class ParallelFsyncTest {
+  private static final long SESSION = 7;
+  private static final long STEP_NS = 500_000;
+  private static final String PRIMARY_FSYNC = "0 fsynced";
+  private static final String STANDBY_FSYNC = "1 fsynced";
+
+  @TempDir private Path directory;
+
+  private final List<String> events = new ArrayList<>();
+  private final List<Peer> peers = new ArrayList<>();
+  private long nowNs = 5_000_000_000L;
+
+  @AfterEach
+  void close() {
+    peers.forEach(peer -> CloseHelper.closeAll(peer.node, peer.journal));
+  }
+
+  @Test
+  void shouldFsyncOnBothNodesAtOnceAndAnswerOnlyAfterBoth() {
+    start(Durability.FORCED, Durability.FORCED, ReplicatedState.RULES);
+    offer(1);
+    peers.get(1).cycle();
+    assertEquals(List.of(STANDBY_FSYNC, PRIMARY_FSYNC, "1 answered 1"), events);
+  }
+
+  @Test
+  void shouldAnswerBeforeTheStandbysNextFsync() {
+    start(Durability.FORCED, Durability.FORCED, ReplicatedState.RULES);
+    offer(1);
+    events.clear();
+    offer(2);
+    assertEquals(List.of("1 answered 1", STANDBY_FSYNC), events.subList(0, 2));
+  }
+
+  @Test
+  void shouldFsyncBeforeSendingToAMappedStandby() {
+    start(Durability.FORCED, Durability.MAPPED, ReplicatedState.RULES);
+    offer(1);
+    peers.get(1).cycle();
+    assertEquals(List.of(PRIMARY_FSYNC, "1 answered 1"), events);
+  }
+
+  @Test
+  void shouldAckToAForcedStandbyFromAMappedPrimary() {
+    start(Durability.MAPPED, Durability.FORCED, ReplicatedState.RULES);
+    offer(1);
+    peers.get(1).cycle();
+    assertEquals(List.of(STANDBY_FSYNC, "1 answered 1"), events);
+  }
+
+  @Test
+  void shouldFsyncInTurnUnderEarlierRules() {
+    start(Durability.FORCED, Durability.FORCED, RulesFeature.FSYNCS_OVERLAP.since() - 1);
+    offer(1);
+    peers.get(1).cycle();
+    assertEquals(List.of(PRIMARY_FSYNC, STANDBY_FSYNC, "1 answered 1"), events);
+  }
+
+  @Test
+  void shouldFsyncInTurnWhileANodeOutsideTheViewHasNotReported() {
+    start(Durability.FORCED, Durability.FORCED, ReplicatedState.RULES);
+    peers.get(0).node.protocol().peers().expect(List.of(0, 1, 2));
+    peers.get(0).node.peerInbox().onHeard(2, 5, nowNs);
+    offer(1);
+    assertEquals(List.of(PRIMARY_FSYNC), events);
+  }
+
+  private void start(Durability ofPrimary, Durability ofStandby, int rules) {
+    peers.add(new Peer(0, ofPrimary));
+    peers.add(new Peer(1, ofStandby));
+    PeerTable known = peers.get(0).node.protocol().peers();
+    known.expect(List.of(0, 1));
+    known.onHeard(1, 1, nowNs);
+    known.onBeat(1, 1, 1, 1);
+    known.onRules(1, 1, rules, 1);
+    View view = new View(1, 1, 0, List.of(new Member(0, 1), new Member(1, 1)));
+    peers.forEach(peer -> peer.node.onView(view));
+    settle();
+    peers.get(0).node.ingress().onSessionOpen(SESSION, 7, RelayPair.CHANNEL);
+    settle();
+    events.clear();
+  }
+
+  private void settle() {
+    for (int i = 0; i < 10; i++) {
+      peers.forEach(Peer::cycle);
+    }
+  }
+
+  private void offer(long number) {
+    UnsafeBuffer operation = ScriptedService.operation(0, 0);
+    peers.get(0).node.ingress().onOffer(SESSION, number, operation, 0, operation.capacity());
+    peers.get(0).cycle();
+  }
+
+  /**
+   * A node whose messages leave only when it flushes them or ends its cycle. It sends no
+   * heartbeats.
+   */
+  private final class Peer {
+    private final int id;
+    private final ChronicleJournal journal;
+    private final Node node;
+    private final List<Consumer<PeerInbox>> unsent = new ArrayList<>();
+    private final List<Consumer<PeerInbox>> arrived = new ArrayList<>();
+
+    Peer(int id, Durability durability) {
+      this.id = id;
+      journal =
+          ChronicleJournal.open(
+              new ChronicleJournal.Context()
+                  .directory(directory.resolve("node-" + id))
+                  .clusterName("test")
+                  .nodeId(id)
+                  .blockBytes(1 << 20));
+      PipelineSettings settings =
+          new PipelineSettings(
+              256,
+              1 << 16,
+              new ClusterConfiguration(512, 16, 64),
+              8,
+              RelayPair.SESSION_TIMEOUT_NS,
+              durability,
+              new PipelineSettings.Waits(50_000_000, 0, 0, 50_000));
+      node =
+          new Node(
+              new NodeSettings(id, ProtocolSettings.DEFAULT, settings),
+              new ScriptedService(),
+              new NodePorts(
+                  watchedJournal(),
+                  SnapshotTransfers.NONE,
+                  Silent.except(PeerOutput.class, this::send),
+                  new QuietEvents(),
+                  new NodeClocks(() -> nowNs, () -> nowNs)),
+              NodeSetup.SCRATCH);
+      node.onRegistered(1);
+    }
+
+    private Journal watchedJournal() {
+      InvocationHandler calls =
+          (proxy, method, arguments) -> {
+            if (method.getName().equals("force")) {
+              for (int i = 0; id == 0 && i < 3; i++) {
+                peers.get(1).cycle();
+              }
+              events.add(id + " fsynced");
+            }
+            return method.invoke(journal, arguments);
+          };
+      return (Journal)
+          Proxy.newProxyInstance(
+              Journal.class.getClassLoader(), new Class<?>[] {Journal.class}, calls);
+    }
+
+    private Object send(String message, Object... parts) {
+      switch (message) {
+        case "record" -> {
+          byte[] bytes = new byte[(int) parts[2]];
+          ((DirectBuffer) parts[0]).getBytes((int) parts[1], bytes);
+          unsent.add(to -> to.onLiveRecord(new UnsafeBuffer(bytes), 0, bytes.length));
+        }
+        case "ack" ->
+            unsent.add(
+                to -> to.onAck(id, 1, (long) parts[0], (long) parts[1], (long) parts[2], nowNs));
+        case "reportForced" -> unsent.add(to -> to.onForced(id, 1));
+        case "flush", "flushAll" -> flush();
+        case "openAnswers" -> {
+          return Silent.except(AnswerChannel.class, this::answer);
+        }
+        default -> {
+          return null;
+        }
+      }
+      return true;
+    }
+
+    private Object answer(String method, Object... parts) {
+      if (method.equals("send") && parts[0] == AnswerChannel.Status.OK) {
+        events.add(id + " answered " + parts[2]);
+      }
+      return AnswerChannel.Result.SENT;
+    }
+
+    private void flush() {
+      peers.get(1 - id).arrived.addAll(unsent);
+      unsent.clear();
+    }
+
+    void cycle() {
+      nowNs += STEP_NS;
+      arrived.forEach(message -> message.accept(node.peerInbox()));
+      arrived.clear();
+      node.onDuty(nowNs);
+      node.apply();
+      flush();
+    }
+  }
+}
