@@ -68,7 +68,9 @@ class PausedSenderTest {
 
     group.resume(sender);
     long resumed = steps;
-    group.await("a message after the pause", arrives);
+    send.run(); // only once, so the message must not be lost
+    group.await(
+        "the first message after the pause", () -> ++steps > resumed + 1000 || !received.isEmpty());
 
     assertTrue(steps - resumed <= 120, (steps - resumed) + " ms");
   }

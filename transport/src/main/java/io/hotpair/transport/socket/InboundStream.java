@@ -41,6 +41,9 @@ public final class InboundStream {
    */
   boolean isUnread;
 
+  /** Whether the sender has continued at the high-water mark while the driver had no image. */
+  private boolean hasResumed;
+
   final RepairRequests repairs;
 
   public InboundStream(SetupFlyweight setup) {
@@ -82,9 +85,30 @@ public final class InboundStream {
    * already has a later position.
    */
   void joinNoEarlierThan(long position, SetupFlyweight setup) {
+    if (position > position(setup.activeTermId(), setup.termOffset())) {
+      joinAt(position, setup);
+    }
+  }
+
+  /** Notes a datagram that was dropped because the stream's image had timed out. */
+  void onMissed(ByteBuffer datagram) {
+    hasResumed |= payloadSlots != null && position(datagram) == highWaterMark;
+  }
+
+  /**
+   * Rewrites the setup frame of a sender that has only paused, so that the new image begins where
+   * the last one ended. The sender then retransmits what it has sent since, without a timeout.
+   */
+  void joinAtPause(SetupFlyweight setup) {
+    long missed = position(setup.activeTermId(), setup.termOffset()) - highWaterMark;
+    if (hasResumed && missed > 0 && missed <= termLength / 4) {
+      joinAt(highWaterMark, setup);
+    }
+  }
+
+  private void joinAt(long position, SetupFlyweight setup) {
     long termCount = position / termLength;
-    if (position > position(setup.activeTermId(), setup.termOffset())
-        && termCount <= Integer.MAX_VALUE) {
+    if (termCount <= Integer.MAX_VALUE) {
       setup.activeTermId(initialTermId + (int) termCount);
       setup.termOffset((int) (position % termLength));
     }
@@ -136,6 +160,7 @@ public final class InboundStream {
 
   /** Records a datagram that {@link #fits} and that the driver has accepted. */
   public void onReceived(ByteBuffer datagram) {
+    hasResumed = false;
     if (payloadSlots == null) {
       payloadSlots = new BitSet(termLength / FRAME_ALIGNMENT);
     }

@@ -63,6 +63,9 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
     @Override
     public void open(
         SetupFlyweight setup, UnsafeBuffer buffer, InetSocketAddress source, int transportIndex) {
+      if (setup.streamId() != StreamKind.CONTROL.streamId()) { // old heartbeats have no value (N2)
+        streams.get(setup.sessionId(), setup.streamId()).joinAtPause(setup);
+      }
       ReceiveEndpoint.super.onSetupMessage(
           setup, buffer, SetupFlyweight.HEADER_LENGTH, source, transportIndex);
     }
@@ -311,6 +314,7 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
     if (result == Insertion.STORED) {
       stream.isUnread = false;
     } else if (result == Insertion.NO_IMAGE && !stream.isUnread) {
+      stream.onMissed(datagram);
       dispatcher().removeCoolDown(header.sessionId(), header.streamId());
       insert(stream, header, buffer, source); // requests a setup frame
     } else if (result == Insertion.TOO_FAR_AHEAD
