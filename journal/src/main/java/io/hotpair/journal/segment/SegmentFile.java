@@ -24,6 +24,7 @@ public final class SegmentFile implements AutoCloseable {
   /** Used on other platforms. */
   private final FileChannel channel;
 
+  private long forcedTo = -1;
   private boolean isClosed;
 
   private SegmentFile(WriteErrors errors, ForcedMark forced, NativeFile file, FileChannel channel) {
@@ -70,6 +71,16 @@ public final class SegmentFile implements AutoCloseable {
       throw errors.onError(e);
     }
     forced.raise(sequence);
+    forcedTo = Math.max(forcedTo, sequence);
+    return true;
+  }
+
+  /** Like {@link #force}, but skips the fsync if another one has covered the record meanwhile. */
+  public synchronized boolean forceUnlessDone(long sequence) throws IOException {
+    if (isClosed || sequence > forcedTo) {
+      return force(sequence);
+    }
+    errors.requireNone();
     return true;
   }
 

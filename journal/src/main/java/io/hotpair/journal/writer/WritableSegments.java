@@ -338,7 +338,7 @@ public final class WritableSegments implements AutoCloseable {
     SegmentAppender current = appender;
     // The owner thread may be in the middle of a roll.
     boolean isSame = current.dataPath().startsWith(store.path(last));
-    if (isSame && current.file().force(sequence)) {
+    if (isSame && current.file().forceUnlessDone(sequence)) {
       return true;
     }
     if (isClosed) {

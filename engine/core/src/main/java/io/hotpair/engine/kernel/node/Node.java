@@ -412,13 +412,13 @@ public final class Node implements AutoCloseable {
    * Returns whether progress depends on prompt handling of control messages from peers. The result
    * is normally false in a caught-up two-node view. There, the hot standby commits and answers each
    * record on arrival, so the primary can process acks a little later. The result is always true
-   * during a switchover, while this node has an in-process client, and on a standby that waits for
-   * the primary's acks (D1).
+   * during a switchover, while this node has an in-process client, and while overlapping fsyncs
+   * need an ack (D1).
    */
   public boolean isAwaitingPeers() {
     boolean isCaughtUpPair = hasValidAppendPosition() && protocol.view().members().size() == 2;
     return !isCaughtUpPair
-        || (protocol.forced().isAwaitingPrimary() && protocol.isFollowing())
+        || pipeline.isAwaitingAck()
         || views.switchoverDelay().isWaiting()
         || inProcess.isAnyLive();
   }

@@ -46,6 +46,11 @@ class ParallelFsyncTest {
   private final List<Peer> peers = new ArrayList<>();
   private long nowNs = 5_000_000_000L;
 
+  /**
+   * Unless this is 0, the primary's fsync takes this long, and the standby does not run meanwhile.
+   */
+  private long busyStandbyFsyncNs;
+
   @AfterEach
   void close() {
     peers.forEach(peer -> CloseHelper.closeAll(peer.node, peer.journal));
@@ -66,6 +71,32 @@ class ParallelFsyncTest {
     events.clear();
     offer(2);
     assertEquals(List.of("1 answered 1", STANDBY_FSYNC), events.subList(0, 2));
+  }
+
+  @Test
+  void shouldWaitForABusyStandbyForHalfOfASlowFsync() {
+    start(Durability.FORCED, Durability.FORCED, ReplicatedState.RULES);
+    busyStandbyFsyncNs = 8 * STEP_NS;
+    offer(1);
+    offer(2);
+    for (int i = 0; i < 3; i++) {
+      peers.get(0).cycle();
+    }
+    assertEquals(List.of(PRIMARY_FSYNC), events);
+    peers.get(0).cycle();
+    assertEquals(List.of(PRIMARY_FSYNC, PRIMARY_FSYNC), events);
+  }
+
+  @Test
+  void shouldNotWaitForAStandbyThatHasAcked() {
+    start(Durability.FORCED, Durability.FORCED, ReplicatedState.RULES);
+    busyStandbyFsyncNs = 8 * STEP_NS;
+    offer(1);
+    peers.get(1).cycle();
+    offer(2);
+    assertEquals(
+        List.of(PRIMARY_FSYNC, STANDBY_FSYNC, "1 answered 1", PRIMARY_FSYNC),
+        events.stream().filter(event -> !event.startsWith("0 answered")).toList());
   }
 
   @Test
@@ -176,7 +207,8 @@ class ParallelFsyncTest {
       InvocationHandler calls =
           (proxy, method, arguments) -> {
             if (method.getName().equals("force")) {
-              for (int i = 0; id == 0 && i < 3; i++) {
+              nowNs += id == 0 ? busyStandbyFsyncNs : 0;
+              for (int i = 0; id == 0 && busyStandbyFsyncNs == 0 && i < 3; i++) {
                 peers.get(1).cycle();
               }
               events.add(id + " fsynced");

@@ -57,7 +57,7 @@ public final class ForcedNodes {
    * has heard of must have reported, because a node outside the view may be about to join, or may
    * not know of its removal.
    */
-  public boolean mayOverlapFsyncs(View view) {
+  boolean mayOverlapFsyncs(View view) {
     if (!isAwaitingPrimary || view.members().size() == 1) {
       return false;
     }

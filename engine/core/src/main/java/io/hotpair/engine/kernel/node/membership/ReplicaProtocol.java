@@ -284,6 +284,11 @@ public final class ReplicaProtocol implements AdoptedView {
     return newcomers.next(view, epochs.lastSequence(), watchdogSilentNs(nowNs), nowNs);
   }
 
+  /** Returns whether this node is a primary that may send records before it fsyncs them (D1). */
+  public boolean mayOverlapFsyncs() {
+    return isSequencing() && forced.mayOverlapFsyncs(view);
+  }
+
   public ForcedNodes forced() {
     return forced;
   }

@@ -37,7 +37,7 @@ public final class Pipeline {
   private final ReplicateStage replicateStage;
   private final AckSender acks;
   private final CommitStage commitStage;
-  private final AnswersFirst answersFirst;
+  private final FsyncStart fsyncStart;
   private final ApplyStage applyStage;
   private final int maxCatchUpRecords;
 
@@ -92,7 +92,7 @@ public final class Pipeline {
             records::inProcessSequence,
             waits.ackHoldNs());
     commitStage = new CommitStage(ring, protocol, sequenced, ports);
-    answersFirst = new AnswersFirst(ring, commitStage, output);
+    fsyncStart = new FsyncStart(ring, protocol, commitStage, ports);
     // Two requests can be in flight, and live records need room in the ring, too.
     maxCatchUpRecords = settings.ringSize() / 4;
   }
@@ -155,9 +155,14 @@ public final class Pipeline {
 
   /** Journals waiting records, within the current {@link #budget}. */
   public int journal(long nowNs) {
-    boolean isForcedStandby =
-        protocol.forced().isAwaitingPrimary() && protocol.role() == NodeRole.HOT;
-    return isForcedStandby && answersFirst.isHoldingBack(nowNs) ? 0 : append(false);
+
+    return fsyncStart.isHoldingBack(nowNs) ? 0 : append(false);
+  }
+
+  /** Returns whether records or answers wait for a peer's ack, because fsyncs overlap (D1). */
+  public boolean isAwaitingAck() {
+    return fsyncStart.isWaiting()
+        || (protocol.forced().isAwaitingPrimary() && protocol.isFollowing());
   }
 
   /** Journals all waiting records, for a caller whose next step requires that. */
@@ -174,10 +179,12 @@ public final class Pipeline {
     if (count == 0) {
       return 0;
     }
-    if (protocol.isSequencing() && protocol.forced().mayOverlapFsyncs(protocol.view())) {
+    if (protocol.mayOverlapFsyncs()) {
       replicateStage.pollAll();
       output.flushAll();
+      long fromNs = budget.clock().nanoTime();
       journalStage.complete();
+      fsyncStart.onOverlapped(budget.clock().nanoTime() - fromNs);
       // The ack must not leave together with the next records, which could overtake it.
       acks.sendNow();
       output.flush();
