@@ -5,6 +5,7 @@ import static io.aeron.protocol.DataHeaderFlyweight.HEADER_LENGTH;
 
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import io.hotpair.transport.channel.DriverSettings;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 
@@ -21,6 +22,15 @@ import java.util.BitSet;
  * 32-byte slot of a term.
  */
 public final class InboundStream {
+  /** Why the driver has no image for the sender's data. */
+  private enum Absence {
+    NONE,
+    /** The image has timed out, and the sender has then continued at the high-water mark. */
+    PAUSE,
+    /** Datagrams were lost, or the subscription was closed. */
+    OTHER
+  }
+
   private final int initialTermId;
   private final int termLength;
   private final int mtuLength;
@@ -41,8 +51,7 @@ public final class InboundStream {
    */
   boolean isUnread;
 
-  /** Whether the sender has continued at the high-water mark while the driver had no image. */
-  private boolean hasResumed;
+  private Absence absence = Absence.NONE;
 
   final RepairRequests repairs;
 
@@ -90,9 +99,15 @@ public final class InboundStream {
     }
   }
 
-  /** Notes a datagram that was dropped because the stream's image had timed out. */
-  void onMissed(ByteBuffer datagram) {
-    hasResumed |= payloadSlots != null && position(datagram) == highWaterMark;
+  /** Notes a datagram that was dropped because the driver has no image. */
+  void onMissed(ByteBuffer datagram, long nowNs) {
+    if (absence == Absence.NONE) {
+      boolean isPause =
+          payloadSlots != null
+              && position(datagram) == highWaterMark
+              && nowNs - activeNs >= DriverSettings.IMAGE_LIVENESS_TIMEOUT_NS;
+      absence = isPause ? Absence.PAUSE : Absence.OTHER;
+    }
   }
 
   /**
@@ -101,7 +116,7 @@ public final class InboundStream {
    */
   void joinAtPause(SetupFlyweight setup) {
     long missed = position(setup.activeTermId(), setup.termOffset()) - highWaterMark;
-    if (hasResumed && missed > 0 && missed <= termLength / 4) {
+    if (absence == Absence.PAUSE && missed > 0 && missed <= termLength / 4) {
       joinAt(highWaterMark, setup);
     }
   }
@@ -160,7 +175,7 @@ public final class InboundStream {
 
   /** Records a datagram that {@link #fits} and that the driver has accepted. */
   public void onReceived(ByteBuffer datagram) {
-    hasResumed = false;
+    absence = Absence.NONE;
     if (payloadSlots == null) {
       payloadSlots = new BitSet(termLength / FRAME_ALIGNMENT);
     }

@@ -314,7 +314,7 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
     if (result == Insertion.STORED) {
       stream.isUnread = false;
     } else if (result == Insertion.NO_IMAGE && !stream.isUnread) {
-      stream.onMissed(datagram);
+      stream.onMissed(datagram, clock.nanoTime());
       dispatcher().removeCoolDown(header.sessionId(), header.streamId());
       insert(stream, header, buffer, source); // requests a setup frame
     } else if (result == Insertion.TOO_FAR_AHEAD

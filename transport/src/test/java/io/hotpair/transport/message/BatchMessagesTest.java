@@ -182,7 +182,7 @@ class BatchMessagesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, 8160, 6, 9", "true, 8160, 8, 2", "true, 32736, 8, 2", "true, 480, 8, 9"})
+  @CsvSource({"false, 8160, 6, 9", "true, 8160, 7, 2", "true, 32736, 7, 2", "true, 480, 7, 9"})
   void shouldFillJumboDatagramsOnlyForAClientThatDoes(
       boolean isNew, int datagram, short version, int frameCount) {
     datagramLength = datagram;
