@@ -72,6 +72,7 @@ class PausedSenderTest {
     group.await(
         "the first message after the pause", () -> ++steps > resumed + 1000 || !received.isEmpty());
 
-    assertTrue(steps - resumed <= 120, (steps - resumed) + " ms");
+    // Aeron's cool-down would last for another 600 ms.
+    assertTrue(steps - resumed <= 400, (steps - resumed) + " ms");
   }
 }

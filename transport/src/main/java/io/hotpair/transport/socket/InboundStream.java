@@ -46,6 +46,9 @@ public final class InboundStream {
   /** When the driver last had an image of this stream, or was asked to create one. */
   long activeNs;
 
+  /** When the driver last stored a datagram of this stream. */
+  long storedNs;
+
   /**
    * Whether the sender has outrun the driver's image, as it does if the subscriber does not read.
    */
@@ -105,7 +108,7 @@ public final class InboundStream {
       boolean isPause =
           payloadSlots != null
               && position(datagram) == highWaterMark
-              && nowNs - activeNs >= DriverSettings.IMAGE_LIVENESS_TIMEOUT_NS;
+              && nowNs - storedNs >= DriverSettings.IMAGE_LIVENESS_TIMEOUT_NS;
       absence = isPause ? Absence.PAUSE : Absence.OTHER;
     }
   }
@@ -114,9 +117,11 @@ public final class InboundStream {
    * Rewrites the setup frame of a sender that has only paused, so that the new image begins where
    * the last one ended. The sender then retransmits what it has sent since, without a timeout.
    */
-  void joinAtPause(SetupFlyweight setup) {
+  void joinAtPause(SetupFlyweight setup, long nowNs) {
+    boolean isRecent =
+        nowNs - storedNs <= InboundStreams.EXPIRY_NS; // or the data may have been withheld
     long missed = position(setup.activeTermId(), setup.termOffset()) - highWaterMark;
-    if (absence == Absence.PAUSE && missed > 0 && missed <= termLength / 4) {
+    if (absence == Absence.PAUSE && isRecent && missed > 0 && missed <= termLength / 4) {
       joinAt(highWaterMark, setup);
     }
   }

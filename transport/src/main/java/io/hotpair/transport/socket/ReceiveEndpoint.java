@@ -64,7 +64,7 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
     public void open(
         SetupFlyweight setup, UnsafeBuffer buffer, InetSocketAddress source, int transportIndex) {
       if (setup.streamId() != StreamKind.CONTROL.streamId()) { // old heartbeats have no value (N2)
-        streams.get(setup.sessionId(), setup.streamId()).joinAtPause(setup);
+        streams.get(setup.sessionId(), setup.streamId()).joinAtPause(setup, clock.nanoTime());
       }
       ReceiveEndpoint.super.onSetupMessage(
           setup, buffer, SetupFlyweight.HEADER_LENGTH, source, transportIndex);
@@ -296,6 +296,7 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
       return Insertion.TOO_FAR_AHEAD;
     }
     streams.onActive(stream);
+    stream.storedNs = clock.nanoTime();
     stream.onReceived(datagram);
     return Insertion.STORED;
   }

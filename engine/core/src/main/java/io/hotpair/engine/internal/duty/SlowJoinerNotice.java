@@ -65,7 +65,9 @@ final class SlowJoinerNotice {
               + " ms, including any fsyncs, and the admission timeout is "
               + TimeUnit.NANOSECONDS.toMillis(timeoutNs)
               + " ms. Set hotpair.patience.floor.us to at least "
-              + 2 * TimeUnit.NANOSECONDS.toMillis(roundTripNs) * 1000
+              + PeerTimeouts.ROUND_TRIPS_IN_FLOOR
+                  * TimeUnit.NANOSECONDS.toMillis(roundTripNs)
+                  * 1000
               + " on every node and watchdog, or make that node an observer.");
     }
   }

@@ -35,7 +35,7 @@ class SlowJoinerNoticeTest {
     String text = afterSeconds(1, () -> rig.nowNs - 115 * MS).get(0).text();
     assertEquals(NoticeCode.JOIN_STALLED, NoticeCode.of(text));
     assertContains(text, "about 115 ms");
-    assertContains(text, "hotpair.patience.floor.us to at least 230000");
+    assertContains(text, "hotpair.patience.floor.us to at least 345000");
 
     assertEquals(List.of(), afterSeconds(1, () -> rig.nowNs - 90 * MS));
   }

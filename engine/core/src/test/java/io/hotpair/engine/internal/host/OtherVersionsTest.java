@@ -44,7 +44,8 @@ class OtherVersionsTest implements CatchUpHandler {
     notices.tell(System.nanoTime() + 2 * Notices.SETTLING_NS);
     assertEquals(2, notices.current().size());
     String text = notices.current().get(0).text();
-    assertTrue(text.contains("uses wire protocol version 3, but this build supports 5 to 9"), text);
+    assertTrue(
+        text.contains("uses wire protocol version 3, but this build supports 5 to 10"), text);
   }
 
   @Override

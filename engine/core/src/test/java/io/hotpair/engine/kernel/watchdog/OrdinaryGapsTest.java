@@ -17,11 +17,14 @@ class OrdinaryGapsTest {
 
   private final FakeCluster cluster = FakeCluster.allHot(2);
 
-  private void gap(int nodeId) {
-    cluster.node(nodeId).reachesWatchdog = false;
-    cluster.run(GAP_NS);
-    cluster.node(nodeId).reachesWatchdog = true;
-    cluster.run(MS);
+  /** Causes three gaps, because the two longest are never learned. */
+  private void gaps(int nodeId) {
+    for (int i = 0; i < 3; i++) {
+      cluster.node(nodeId).reachesWatchdog = false;
+      cluster.run(GAP_NS);
+      cluster.node(nodeId).reachesWatchdog = true;
+      cluster.run(MS);
+    }
   }
 
   private void startOtherAgain() {
@@ -35,7 +38,7 @@ class OrdinaryGapsTest {
 
   @Test
   void shouldLearnGapsWhileFullyRedundant() {
-    gap(0);
+    gaps(0);
     cluster.run(FORGOTTEN_NS);
     assertTrue(patienceNs() > 2 * GAP_NS, "patience " + patienceNs());
   }
@@ -43,7 +46,7 @@ class OrdinaryGapsTest {
   @Test
   void shouldForgetSoonWhatItSawWhileAnotherNodeStarted() {
     startOtherAgain();
-    gap(0);
+    gaps(0);
     assertTrue(patienceNs() > 2 * GAP_NS, "as long as it is recent: " + patienceNs());
     cluster.admit(1);
     cluster.run(FORGOTTEN_NS);
@@ -57,7 +60,7 @@ class OrdinaryGapsTest {
     cluster.admit(1);
     cluster.run(2 * MS);
     assertEquals(2, cluster.view().members().size());
-    gap(0);
+    gaps(0);
     assertTrue(patienceNs() > 2 * GAP_NS, "as long as it is recent: " + patienceNs());
     cluster.run(FORGOTTEN_NS);
     assertEquals(cluster.timings.patienceFloorNs(), patienceNs());
@@ -65,7 +68,7 @@ class OrdinaryGapsTest {
 
   @Test
   void shouldStillKnowWhatItLearnedWhenAnotherNodeWasAwayForLong() {
-    gap(0);
+    gaps(0);
     cluster.node(1).kill();
     cluster.run(3 * cluster.timings.patienceWindowNs());
     assertTrue(patienceNs() > 2 * GAP_NS, "patience " + patienceNs());

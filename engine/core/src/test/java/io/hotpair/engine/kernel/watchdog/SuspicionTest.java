@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeReport;
 import io.hotpair.engine.protocol.View;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SuspicionTest {
@@ -201,6 +203,30 @@ class SuspicionTest {
     cluster.node(0).kill();
     long tookNs = cluster.runUntilVersion(5, 100 * MS);
     assertTrue(tookNs < 10 * MS, "took " + tookNs);
+  }
+
+  @Test
+  void shouldLearnAStallThatRecursAfterThePenaltyHasDecayedAndForgetItLater() {
+    FakeCluster cluster =
+        new FakeCluster(
+            2, FakeCluster.timings().patienceWindowNs(500 * MS).penaltyDecayNs(100 * MS));
+    cluster.makeAllHot();
+    List<Boolean> removals = new ArrayList<>();
+    for (int i = 0; i < 8; i++) {
+      cluster.node(1).isRunning = false;
+      cluster.run(6 * MS);
+      cluster.node(1).isRunning = true;
+      cluster.run(MS);
+      removals.add(cluster.view().members().size() == 1);
+      if (removals.get(i)) {
+        cluster.admit(1);
+      }
+      cluster.run(600 * MS);
+    }
+    assertEquals(List.of(true, true, false, false, false, false, false, false), removals);
+
+    cluster.run(1_000 * MS);
+    assertEquals(2 * MS, cluster.watchdog.node(1).patienceNs(cluster.nowNs));
   }
 
   @Test

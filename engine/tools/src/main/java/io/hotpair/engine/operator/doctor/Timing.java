@@ -3,6 +3,7 @@ package io.hotpair.engine.operator.doctor;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.launch.ReplicaSettings;
+import io.hotpair.engine.kernel.node.membership.PeerTimeouts;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -14,9 +15,6 @@ record Timing(Setup setup, InetAddress peer, Probe.Sample sample) {
   private static final long GIGABIT_BYTES = 125_000_000;
   private static final int MAX_WINDOW = 8 << 20;
   private static final double WINDOW_MARGIN = 1.5;
-
-  /** Two would do for the fastest round trip, but not for the usual ones. */
-  private static final int ROUND_TRIPS_IN_TIMEOUT = 3;
 
   Finding roundTrip() {
     String check = "round trip";
@@ -32,7 +30,9 @@ record Timing(Setup setup, InetAddress peer, Probe.Sample sample) {
               + " The nodes cannot form a pair, because the admission timeout is "
               + Finding.millis(admissionNs)
               + ". Set hotpair.patience.floor.us to at least "
-              + ROUND_TRIPS_IN_TIMEOUT * TimeUnit.NANOSECONDS.toMillis(sample.roundTripNs()) * 1000
+              + PeerTimeouts.ROUND_TRIPS_IN_FLOOR
+                  * TimeUnit.NANOSECONDS.toMillis(sample.roundTripNs())
+                  * 1000
               + " on every node and watchdog, or make one of the nodes an observer.");
     }
     if (2 * sample.roundTripNs() > timeoutNs

@@ -18,6 +18,11 @@ public record PeerTimeouts(long silenceNs, long answerNs, long roundTripNs) {
   /** A lower failure-detection timeout shortens nothing, because a joining replica is cold. */
   public static final PeerTimeouts LEAST = new PeerTimeouts(100_000_000, 100_000_000, 10_000_000);
 
+  /**
+   * The advice for the minimum failure-detection timeout. Two round trips would leave no margin.
+   */
+  public static final int ROUND_TRIPS_IN_FLOOR = 3;
+
   public PeerTimeouts {
     if (silenceNs <= 0 || answerNs <= 0 || roundTripNs <= 0) {
       throw new IllegalArgumentException("the timeouts for peers must be positive");

@@ -28,7 +28,7 @@ public final class ReplicaAdmission {
    */
   private static final int SLACK = 16;
 
-  /** The trial of a former member, which is warm and has its client channels open. */
+  /** The trial of a former member, which is warm, and soon reconnects to the clients. */
   private static final long RETURN_NS = 10_000_000;
 
   /**
@@ -221,7 +221,7 @@ public final class ReplicaAdmission {
     }
     long acked = holds.held(id, members[id], view.epoch());
     if (acked > 0 && held - acked > StandbyAlignment.FAR * lag) {
-      members[id] = 0; // a replica this far behind closes its client channels
+      members[id] = 0; // a replica this far behind has long closed its client channels
     }
     boolean hasEchoed = peers.hasEchoed(id, timeouts.answerNs(), nowNs);
     long probationNs = peers.probationNs(id);

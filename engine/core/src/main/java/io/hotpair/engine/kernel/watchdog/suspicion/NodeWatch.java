@@ -34,6 +34,7 @@ public final class NodeWatch {
   private final NodeReport report = new NodeReport();
   private final TimeoutEstimator estimator;
   private final Penalty penalty;
+  private final RecurringStall recurring;
   private long incarnationHeardAtNs;
   private long heardAtNs;
   private long heardAtAudibleNs;
@@ -50,6 +51,7 @@ public final class NodeWatch {
     this.timings = timings;
     estimator = new TimeoutEstimator(timings);
     penalty = new Penalty(MAX_PENALTY, timings.penaltyDecayNs());
+    recurring = new RecurringStall(timings);
     heardAtNs = nowNs;
   }
 
@@ -99,11 +101,14 @@ public final class NodeWatch {
       isEndDoubted |= hasEnded();
       endedIncarnation = 0;
     }
+    long gapNs = audibleNs - heardAtAudibleNs;
+    boolean isPenalized = wasSuspected && isSuspicionOrdinary;
+    recurring.onGap(gapNs, isPenalized, nowNs);
     // A stall counts once: as a penalty, or as a sample.
-    if (wasSuspected && isSuspicionOrdinary) {
+    if (isPenalized) {
       penalty.onFalseSuspicion(nowNs);
     } else {
-      estimator.onGap(audibleNs - heardAtAudibleNs, nowNs, isSettled);
+      estimator.onGap(gapNs, nowNs, isSettled);
     }
     onSign(next, nowNs, audibleNs);
     return wasSuspected;
@@ -190,7 +195,9 @@ public final class NodeWatch {
     if (!isHeard()) {
       return timings.startPatienceNs();
     }
-    return Math.min(timings.patienceCeilingNs(), penalty.applyTo(estimator.patienceNs(), nowNs));
+    long learnedNs =
+        Math.max(penalty.applyTo(estimator.patienceNs(), nowNs), recurring.timeoutNs());
+    return Math.min(timings.patienceCeilingNs(), learnedNs);
   }
 
   /**

@@ -16,7 +16,7 @@ import org.HdrHistogram.Histogram;
  *
  * <p>A high quantile of a few thousand gaps is simply their maximum. The two longest gaps are
  * therefore left out, unless the quantile is 1. A lone stall then raises the timeout only as the
- * longest gap of the last second, whereas stalls that recur are learned.
+ * longest gap of the last second, whereas frequent stalls are learned.
  *
  * <p>The quantile covers the current and the previous window, so a gap counts for one to two
  * windows. The ceiling applies until there are enough samples, because the longest of a few gaps is
