@@ -205,7 +205,8 @@ public enum Setting {
       "Minimum failure-detection timeout: how long a node must be silent before the watchdog"
           + " suspects it.",
       "the duty threads have dedicated cores. You can then shorten a failover by"
-          + " lowering this minimum, and `hotpair.patience.ceiling.us`, to between 5000 and 10000 microseconds"),
+          + " lowering this minimum, and `hotpair.patience.ceiling.us`, to between 5000 and 10000 microseconds."
+          + " Raise it for distant nodes or slow fsyncs"),
   HEARTBEAT_INTERVAL_US(
       Task.FAILOVER,
       "hotpair.heartbeat.interval.us",

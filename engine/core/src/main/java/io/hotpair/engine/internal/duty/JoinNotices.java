@@ -123,8 +123,8 @@ final class JoinNotices {
               + " more CPU time. Links slow down by themselves, but clients do not: if they cause the load, reduce it until this node has joined.";
       case TRIAL ->
           "It has nearly all records, but the primary does not admit it. The round trip or an"
-              + " fsync may be too slow for the admission timeout: follow the primary's notices."
-              + " Otherwise, check that the primary"
+              + " fsync may be too slow for the admission timeout: run 'hotpair doctor' on both"
+              + " hosts, and raise hotpair.patience.floor.us as it says. Otherwise, check that the primary"
               + " reaches the watchdog, and that the network carries datagrams of hotpair.mtu"
               + " bytes. Under a heavy load, reduce the load until this node has joined.";
     };

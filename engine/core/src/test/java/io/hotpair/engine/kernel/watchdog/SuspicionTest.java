@@ -230,6 +230,17 @@ class SuspicionTest {
   }
 
   @Test
+  void shouldNotRaiseTheTimeoutAfterAHangThatNoTimeoutWouldTolerate() {
+    FakeCluster cluster = FakeCluster.allHot(2);
+    cluster.node(1).isRunning = false;
+    cluster.run(cluster.timings.patienceCeilingNs() + MS);
+    cluster.node(1).isRunning = true;
+    cluster.run(MS);
+    assertTrue(cluster.hasEvent("cleared 1.1"));
+    assertEquals(2 * MS, cluster.watchdog.node(1).patienceNs(cluster.nowNs));
+  }
+
+  @Test
   void shouldNotUseTheCeilingWhenAFormerMemberHasReturned() {
     FakeCluster cluster = FakeCluster.allHot(2);
     cluster.node(1).isRunning = false;

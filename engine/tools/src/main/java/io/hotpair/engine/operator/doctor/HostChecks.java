@@ -2,9 +2,13 @@ package io.hotpair.engine.operator.doctor;
 
 import io.aeron.logbuffer.FrameDescriptor;
 import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.NativeAccess;
 import io.hotpair.engine.internal.host.PortRange;
+import io.hotpair.engine.internal.launch.ReplicaSettings;
 import io.hotpair.engine.internal.status.NetworkFileSystems;
+import io.hotpair.engine.kernel.node.membership.Durability;
+import io.hotpair.engine.kernel.node.membership.PeerTimeouts;
 import io.hotpair.journal.directory.DiskLayout;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.transport.TransportException;
@@ -247,8 +251,24 @@ record HostChecks(Setup setup, Kernel kernel) {
           "fsync", "Writing failed: " + e + ". Make hotpair.dir a writable directory.");
     }
     Arrays.sort(times);
-    String text = "The median is " + Finding.millis(times[FSYNCS / 2]) + ".";
-    return times[FSYNCS / 2] < SLOW_FSYNC_NS
+    return fsync(setup.settings(), setup.hosts().hasNode(setup.address()), times[FSYNCS / 2]);
+  }
+
+  static Finding fsync(Settings settings, boolean isNode, long medianNs) {
+    String text = "The median is " + Finding.millis(medianNs) + ".";
+    long floorNs = PeerTimeouts.FSYNCS_IN_FLOOR * medianNs;
+    if (isNode
+        && settings.getEnum(Setting.DURABILITY, Durability.class) != Durability.MAPPED
+        && floorNs > settings.getDuration(Setting.PATIENCE_FLOOR_US).toNanos()) {
+      text +=
+          " A node sends no heartbeats during an fsync. Set hotpair.patience.floor.us to at least "
+              + TimeUnit.NANOSECONDS.toMicros(floorNs)
+              + " on every node and watchdog, or use a faster disk.";
+      return medianNs >= ReplicaSettings.timeoutsOf(settings).silenceNs()
+          ? Finding.fail("fsync", text + " Until then, the nodes cannot form a pair.")
+          : Finding.warn("fsync", text);
+    }
+    return medianNs < SLOW_FSYNC_NS
         ? Finding.ok("fsync", text)
         : Finding.warn(
             "fsync", text + " Failovers and fsynced commits wait for it. Use a faster disk.");

@@ -201,6 +201,21 @@ class DoctorCommandTest {
     assertFalse(new Timing(remedied, remedied.address(), far).roundTrip().isFailure());
   }
 
+  @Test
+  void shouldFailAnFsyncThatIsTooSlowForTheTimeoutsOnlyIfAnswersWaitForIt() {
+    long fsyncNs = 150_000_000;
+    assertFalse(HostChecks.fsync(Settings.defaults(), true, fsyncNs).isFailure());
+
+    Settings forced = Settings.defaults().with("hotpair.durability", "forced");
+    assertFalse(HostChecks.fsync(forced, false, fsyncNs).isFailure());
+    Finding finding = HostChecks.fsync(forced, true, fsyncNs);
+    assertTrue(finding.isFailure());
+    assertContains(finding.text(), "hotpair.patience.floor.us to at least 600000");
+    assertFalse(
+        HostChecks.fsync(forced.with(Setting.PATIENCE_FLOOR_US, 600_000), true, fsyncNs)
+            .isFailure());
+  }
+
   private HostChecks hostChecks() {
     return new HostChecks(
         Setup.of(Settings.defaults().with(Setting.CHANNEL, "unicast")), new Kernel(directory));

@@ -23,6 +23,9 @@ public record PeerTimeouts(long silenceNs, long answerNs, long roundTripNs) {
    */
   public static final int ROUND_TRIPS_IN_FLOOR = 3;
 
+  /** The same advice for a slow disk. Installing a view takes several fsyncs in a row. */
+  public static final int FSYNCS_IN_FLOOR = 4;
+
   public PeerTimeouts {
     if (silenceNs <= 0 || answerNs <= 0 || roundTripNs <= 0) {
       throw new IllegalArgumentException("the timeouts for peers must be positive");

@@ -102,13 +102,15 @@ public final class NodeWatch {
       endedIncarnation = 0;
     }
     long gapNs = audibleNs - heardAtAudibleNs;
-    boolean isPenalized = wasSuspected && isSuspicionOrdinary;
-    recurring.onGap(gapNs, isPenalized, nowNs);
-    // A stall counts once: as a penalty, or as a sample.
-    if (isPenalized) {
-      penalty.onFalseSuspicion(nowNs);
-    } else {
+    boolean isOrdinaryStall = wasSuspected && isSuspicionOrdinary;
+    recurring.onGap(gapNs, isOrdinaryStall, nowNs);
+    // A stall counts once: as a sample, or as a penalty. It is no false suspicion at all if even
+    // the
+    // longest timeout would have expired.
+    if (!isOrdinaryStall) {
       estimator.onGap(gapNs, nowNs, isSettled);
+    } else if (gapNs < timings.patienceCeilingNs()) {
+      penalty.onFalseSuspicion(nowNs);
     }
     onSign(next, nowNs, audibleNs);
     return wasSuspected;
