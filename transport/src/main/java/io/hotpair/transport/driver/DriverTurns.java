@@ -22,6 +22,14 @@ final class DriverTurns {
   /** Longer than an idle thread waits. After such a pause, every socket may have a backlog. */
   private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
+  /**
+   * The backlog grows with a pause, such as an fsync, so reading it may take this share of the
+   * pause.
+   */
+  private static final int SHARES_OF_PAUSE = 10;
+
+  private static final long MAX_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
   private final SteadyInvoker invoker;
   private final TurnClock clock;
   private final ReadySockets sockets;
@@ -84,12 +92,14 @@ final class DriverTurns {
         postponements++;
         return received; // the caller handles it, and calls again before it idles
       }
+      long rowNs =
+          Math.max(limitNs, Math.min(beginNs - conductedNs, MAX_PAUSE_NS) / SHARES_OF_PAUSE);
       postponements = 0;
       conductedNs = beginNs;
       sockets.pollReportsIfDue(beginNs);
       int work = sent + received + invoker.invoke(conductor) + client.getAsInt();
       work += sockets.isAnyReady() ? 1 : 0; // the sender has yet to read its status messages
-      for (int i = 1; i < limit && work > 0 && clock.read() - beginNs < limitNs; i++) {
+      for (int i = 1; i < limit && work > 0 && clock.read() - beginNs < rowNs; i++) {
         work = invoker.invoke() + client.getAsInt();
       }
       return work;

@@ -15,7 +15,8 @@ import org.agrona.concurrent.Agent;
  * blocks.
  */
 public final class ReplicaAgent implements Agent {
-  private static final int CONTROL_LIMIT = 32;
+  /** Covers the heartbeats that arrive during a slow fsync. Acks and views wait behind them. */
+  private static final int CONTROL_LIMIT = 1024;
 
   /** The maximum number of frames with operations or records per duty cycle. */
   private static final int TURN_LIMIT = 512;
