@@ -52,7 +52,6 @@ final class PeerSearch {
         new RepairProbe(
             settings.nodeId, membership.registerId(), membership.version(), storedView());
     if (process != null) {
-
       ControlListener listener = process.call(() -> listen(probe, cluster));
       try {
         return await(

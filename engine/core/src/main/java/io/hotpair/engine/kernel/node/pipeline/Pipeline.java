@@ -155,7 +155,6 @@ public final class Pipeline {
 
   /** Journals waiting records, within the current {@link #budget}. */
   public int journal(long nowNs) {
-
     return fsyncStart.isHoldingBack(nowNs) ? 0 : append(false);
   }
 

@@ -104,9 +104,8 @@ public final class NodeWatch {
     long gapNs = audibleNs - heardAtAudibleNs;
     boolean isOrdinaryStall = wasSuspected && isSuspicionOrdinary;
     recurring.onGap(gapNs, isOrdinaryStall, nowNs);
-    // A stall counts once: as a sample, or as a penalty. It is no false suspicion at all if even
-    // the
-    // longest timeout would have expired.
+    // A stall counts once: as a sample, or as a penalty. A stall that even the longest timeout
+    // would not tolerate gets no penalty.
     if (!isOrdinaryStall) {
       estimator.onGap(gapNs, nowNs, isSettled);
     } else if (gapNs < timings.patienceCeilingNs()) {
