@@ -68,7 +68,8 @@ final class PoweredHost implements AutoCloseable {
     role = "";
     List<String> launcher = CommandRun.launcher();
     if (process == null && OLDER_JARS != null) {
-      launcher.set(launcher.indexOf("-cp") + 1, OLDER_JARS + "/*");
+      int classPath = launcher.indexOf("-cp") + 1; // its remainder supplies the test's service
+      launcher.set(classPath, OLDER_JARS + "/*:" + launcher.get(classPath));
     }
     process =
         Program.of("unshare", "-m", "sh", "-c", BOOT, root, launcher, verb, options, more)
