@@ -40,7 +40,7 @@ final class SlowJoinerNotice {
     sampledNs = nowNs;
     for (int id : ids) {
       long probe = protocol.peers().lastProbe(id);
-      // An echo that stands still has another cause, such as the loss of large datagrams.
+      // If no later probe is echoed, the cause is another, such as lost large datagrams.
       boolean isJoining =
           protocol.isSequencing() && protocol.view().incarnationOf(id) == 0 && probe != probes[id];
       probes[id] = probe;

@@ -31,7 +31,7 @@ public final class ForcedNodes {
     isAwaitingPrimary = true;
   }
 
-  /** Returns whether a record's arrival no longer proves that the primary holds the record. */
+  /** Returns whether this process commits only what the primary has acked. */
   public boolean isAwaitingPrimary() {
     return isAwaitingPrimary;
   }

@@ -120,7 +120,7 @@ public final class ReplicaAdmission {
     register = kept;
   }
 
-  /** Handles a newly installed view, which ends any admission in progress. */
+  /** Handles the installation of a view, which ends any admission in progress. */
   void onView(View view) {
     for (Member member : view.members()) {
       members[member.nodeId()] = member.incarnation();
