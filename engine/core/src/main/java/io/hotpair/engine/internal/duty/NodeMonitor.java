@@ -124,6 +124,7 @@ public final class NodeMonitor {
 
   void onClose() {
     joinNotices.reset();
+    slowJoiners.onClose();
   }
 
   /**

@@ -48,6 +48,13 @@ final class SlowJoinerNotice {
     }
   }
 
+  /** Clears the notices, because a later launch in this process shares the event log. */
+  void onClose() {
+    for (int id : ids) {
+      onSample(id, 0);
+    }
+  }
+
   private void onSample(int id, long roundTripNs) {
     if (roundTripNs <= timeoutNs) {
       if (lateSamples[id] == LATE_SAMPLES) {

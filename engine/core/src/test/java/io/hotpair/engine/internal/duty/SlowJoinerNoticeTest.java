@@ -45,6 +45,13 @@ class SlowJoinerNoticeTest {
     assertEquals(List.of(), afterSeconds(10, () -> 5));
   }
 
+  @Test
+  void shouldClearTheNoticeWhenTheNodeCloses() {
+    assertEquals(1, afterSeconds(3, () -> rig.nowNs - 115 * MS).size());
+    notice.onClose();
+    assertEquals(List.of(), afterSeconds(0, () -> 0));
+  }
+
   private List<Notice> afterSeconds(int seconds, LongSupplier echo) {
     for (int i = 0; i < seconds; i++) {
       rig.nowNs += 1000 * MS;
