@@ -151,10 +151,13 @@ final class Burst {
     hasWaited = false;
   }
 
-  /** Halves the bursts, because a receiver has missed data. */
+  /**
+   * Shortens the bursts to a quarter, because a receiver has missed data. Each length that is still
+   * too long may lose a whole window before the next NAK arrives.
+   */
   void onLoss(long nowNs) {
     if (longestSent > 1) {
-      halve(Math.min(limit, longestSent), nowNs);
+      shorten(Math.min(limit, longestSent) / 4, nowNs);
       if (limit == 1 && isSuspect) {
         growsAtNs += PAUSE_NS; // the path may drop every burst
       }
@@ -167,12 +170,12 @@ final class Burst {
   void onFullSocket(long nowNs) {
     if (!hasWaited) {
       hasWaited = true;
-      halve(limit, nowNs);
+      shorten(limit / 2, nowNs);
     }
   }
 
-  private void halve(int length, long nowNs) {
-    limit = Math.max(1, length / 2);
+  private void shorten(int length, long nowNs) {
+    limit = Math.max(1, length);
     growsAtNs = nowNs + GROWTH_INTERVAL_NS;
   }
 }

@@ -99,7 +99,7 @@ class BurstTest {
       burst.onLoss(nowNs); // a repeated NAK
     }
 
-    assertEquals(List.of(44, 23, 12, 7, 4, 3, 2, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 2, 1, 1), lengths);
+    assertEquals(List.of(44, 12, 4, 2, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 2, 1, 1, 1, 1, 1), lengths);
   }
 
   @Test
