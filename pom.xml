@@ -303,6 +303,13 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.14.0</version>
+        <configuration>
+          <compilerArgs>
+            <!-- By default, each concatenation generates classes when it first runs. That delays the
+                 start of every process, and rare paths such as a failover. -->
+            <arg>-XDstringConcat=inline</arg>
+          </compilerArgs>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
@@ -590,7 +597,7 @@
               <!-- As a dependency of the plugin, Error Prone is loaded once per build. On the processor
                    path, it would be loaded again for each compilation. -->
               <compilerId>javac-with-errorprone</compilerId>
-              <compilerArgs>
+              <compilerArgs combine.children="append">
                 <arg>-Xlint:all,-processing,-serial,-options,-classfile</arg>
                 <arg>-XepExcludedPaths:.*/generated-(test-)?sources/.*</arg>
                 <arg>-Xep:DefaultLocale:ERROR</arg>

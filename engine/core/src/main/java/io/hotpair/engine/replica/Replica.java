@@ -313,7 +313,6 @@ public final class Replica implements AutoCloseable {
 
   private ReplicaThreads startAfterFirstWarmUp() {
     // A replay runs the same code as the priming, and the cluster may lack a standby meanwhile.
-
     if (wiring.hasRecordsToReplay()
         || settings.warmUp == WarmUpMode.OFF
         || settings.warmUp == WarmUpMode.FAILOVER) {
