@@ -68,6 +68,17 @@ class BadLinkTest {
   }
 
   @Test
+  void shouldKeepAPrimaryThatReportsSilenceAfterEachSlowFsync() {
+    hot.reachesNodes = false;
+    primary.watchdogSilentNs = 25 * MS;
+    for (int fsync = 0; fsync < 20; fsync++) {
+      primary.committed = primary.applied = hot.held = ++primary.held;
+      cluster.run(25 * MS);
+    }
+    assertMembers(primary, hot);
+  }
+
+  @Test
   void shouldNotCountAStallOfThePrimary() {
     primary.held++;
     cluster.run(MS);

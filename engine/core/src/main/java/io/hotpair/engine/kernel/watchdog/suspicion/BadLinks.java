@@ -46,7 +46,7 @@ final class BadLinks {
     boolean isPrimary = node.nodeId() == view.primaryId();
     long waitedNs =
         isPrimary
-            ? node.link.ofPrimary(isDeaf(primary, view), runNs)
+            ? node.link.ofPrimary(primary.report(), isDeaf(primary, view), runNs)
             : node.link.ofStandby(node.report(), primary.report(), runNs, silenceNs);
     // A primary that cannot receive the next view could not serve without the standby.
     return waitedNs > timeoutNs && (isPrimary || (hearsWatchdog(primary) && !primary.isStuck()))

@@ -12,6 +12,7 @@ final class LinkWatch {
   private long awaited;
 
   private int receivedBefore;
+  private long committedBefore;
   private long waitedNs;
 
   void restart() {
@@ -38,9 +39,13 @@ final class LinkWatch {
     return waitedNs;
   }
 
-  /** Returns how long a primary has received nothing. */
-  long ofPrimary(boolean isDeaf, long stepNs) {
-    waitedNs = isDeaf ? waitedNs + stepNs : 0;
+  /**
+   * Returns how long a primary has received nothing. A heartbeat that follows a slow fsync reports
+   * silence too, but a primary that commits is receiving acks.
+   */
+  long ofPrimary(NodeReport primary, boolean isDeaf, long stepNs) {
+    waitedNs = isDeaf && primary.committed() == committedBefore ? waitedNs + stepNs : 0;
+    committedBefore = primary.committed();
     return waitedNs;
   }
 }
