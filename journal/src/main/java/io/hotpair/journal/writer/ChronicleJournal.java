@@ -382,7 +382,10 @@ public final class ChronicleJournal implements SegmentedJournal {
 
   @Override
   public void forceUpTo(long sequence) {
-    runInBackground("be fsynced to record " + sequence, () -> segments.forceUpTo(sequence));
+    // A truncation may have removed the record since the caller read its sequence.
+    runInBackground(
+        "be fsynced to record " + sequence,
+        () -> segments.forceAppended(() -> Math.min(sequence, lastSequence())));
   }
 
   /**

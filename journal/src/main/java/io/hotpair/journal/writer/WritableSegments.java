@@ -303,14 +303,7 @@ public final class WritableSegments implements AutoCloseable {
     return next;
   }
 
-  /** Fsyncs up to a record. Any thread may call this while the owner thread appends. */
-  void forceUpTo(long sequence) throws IOException {
-    while (!tryForce(map.get(), sequence)) {
-      Thread.onSpinWait();
-    }
-  }
-
-  /** Fsyncs all records appended so far, and returns the last sequence number. Thread-safe. */
+  /** Fsyncs up to an appended record, and returns its sequence number. Thread-safe. */
   long forceAppended(LongSupplier lastSequence) throws IOException {
     while (true) {
       SegmentMap now = map.get();

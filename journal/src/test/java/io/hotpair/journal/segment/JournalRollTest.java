@@ -175,6 +175,24 @@ class JournalRollTest {
   }
 
   @Test
+  void shouldFsyncTheRecordsThatReplaceTruncatedOnes() throws IOException {
+    Path directory = temp.resolve("node");
+    try (ChronicleJournal journal = open(directory)) {
+      fixture.append(journal, 1, 10, 80);
+      journal.cut(50);
+      fixture.append(journal, 2, 10, 2);
+      Path last = JournalFiles.segments(directory).get(1);
+
+      journal.forceUpTo(80);
+      assertEquals(52, ForcedMark.read(last));
+
+      fixture.append(journal, 2, 10, 3);
+      journal.forceUpTo(55);
+      assertEquals(55, ForcedMark.read(last));
+    }
+  }
+
+  @Test
   void shouldKeepATruncationIfTheProcessDiesRightAfterIt() throws IOException {
     Path directory = temp.resolve("node");
     Path image;
