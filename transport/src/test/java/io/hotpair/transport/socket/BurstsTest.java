@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
@@ -114,14 +115,16 @@ class BurstsTest {
   }
 
   private int turn() {
-    int work = sender.invoke() + forward() + receiver.invoke();
-    return work
-        + subscription.poll(
-            (buffer, offset, length, header) -> {
-              assertEquals(lengthOf(received), length);
-              assertEquals((byte) received++, buffer.getByte(offset + length - 1));
-            },
-            Integer.MAX_VALUE);
+    return sender.invoke() + forward() + receiver.invoke() + deliver();
+  }
+
+  private int deliver() {
+    return subscription.poll(
+        (buffer, offset, length, header) -> {
+          assertEquals(lengthOf(received), length);
+          assertEquals((byte) received++, buffer.getByte(offset + length - 1));
+        },
+        Integer.MAX_VALUE);
   }
 
   private int forward() {
@@ -182,6 +185,28 @@ class BurstsTest {
         "the message",
         () -> forward() + receiver.invoke(),
         () -> subscription.poll((buffer, offset, length, header) -> {}, 1) == 1);
+  }
+
+  /** A thread that has waited for an fsync must not fall further behind in each cycle. */
+  @Test
+  void shouldReadABacklogAfterAPauseBeyondTheUsualTimeLimit() throws IOException {
+    stream = StreamKind.CONTROL;
+    connect(context("sender"), context("receiver"));
+    int backlog = 85; // more than one turn reads
+
+    await(
+        "one row reads a whole backlog",
+        () -> {
+          await("the previous backlog", this::turn, () -> received == offered);
+          offer(offered + backlog);
+          long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(200);
+          while (System.nanoTime() - endNs < 0) { // only the receiver pauses
+            sender.invoke();
+            forward();
+          }
+          receiver.invokeInARow(96, 1);
+          return deliver() == backlog;
+        });
   }
 
   /** An external driver, or a node of an earlier release, would reject or store the padding. */

@@ -95,6 +95,17 @@ class DataPathWarmUpIT {
   }
 
   @Test
+  void shouldSkipThePrimingIfThereAreRecordsToReplay() throws IOException {
+    newCluster(settings -> settings);
+    submit(launch("off", () -> EchoService::generate), (byte) 1);
+    cluster.stop(0);
+
+    submit(launch("auto", () -> EchoService::generate), (byte) 2);
+
+    assertEquals(List.of(), events("primed"));
+  }
+
+  @Test
   void shouldSendAsTheGeneratorsSendersInOrder() throws IOException {
     List<Sender> cycle =
         List.of(Sender.ANONYMOUS, Sender.named("ops"), new Sender("alice", "gateway"));
