@@ -26,6 +26,11 @@ public final class Channels {
   /** The TTL exceeds the number of routers between any two hosts of an organization. */
   private static final String ROUTED = "|ttl=32";
 
+  private static final String LOOPBACK = "127.0.0.1";
+
+  /** A sender's socket also receives, so it must not listen on other interfaces without need. */
+  private static final String ON_LOOPBACK = "|interface=" + LOOPBACK;
+
   private final Topology topology;
   private final UriParams params;
 
@@ -210,7 +215,7 @@ public final class Channels {
     String channel =
         ipc
             ? params.ipcSender(kind)
-            : params.sender(kind, false) + "|endpoint=" + endpoint + keyOf(uri, endpoint);
+            : params.sender(kind, false) + "|endpoint=" + endpoint + senderOf(uri, endpoint);
     ChannelSpec spec = new ChannelSpec(purpose, channel, responseStreamId, List.of());
     return responseStreamId == DriverSettings.WIDE_ANSWER_STREAM
         ? spec.withTerms(DriverSettings.WIDE_TERM_LENGTH)
@@ -218,19 +223,20 @@ public final class Channels {
   }
 
   /**
-   * Returns the channel parameters for a client that has its own key. {@link
-   * io.hotpair.transport.message.IngressAdapter} has added the client's name to the URI.
+   * Returns the channel parameters for the socket that sends to a client. If the client has its own
+   * key, {@link io.hotpair.transport.message.IngressAdapter} has added its name to the URI.
    *
    * <p>Each such client needs its own socket, because a socket signs with one key. Aeron shares a
    * socket among all publications to an endpoint, unless the channel binds an ephemeral local port.
    */
-  private static String keyOf(ChannelUri uri, String endpoint) {
+  private static String senderOf(ChannelUri uri, String endpoint) {
     String client = uri.get(CommonContext.ALIAS_PARAM_NAME);
+    boolean isLocal = endpoint.startsWith(LOOPBACK + ":");
     if (client == null) {
-      return "";
+      return isLocal ? ON_LOOPBACK : "";
     }
     // Avoid "::", which HostNames uses to recognize the sockets that send to the cluster's hosts.
-    String anyAddress = endpoint.startsWith("[") ? "[::0]" : "0.0.0.0";
+    String anyAddress = endpoint.startsWith("[") ? "[::0]" : isLocal ? LOOPBACK : "0.0.0.0";
     return "|control=" + anyAddress + ":0|" + CommonContext.ALIAS_PARAM_NAME + "=" + client;
   }
 
@@ -287,6 +293,7 @@ public final class Channels {
   private String toMany(StreamKind kind) {
     return params.sender(kind, true)
         + (isV6 ? "|control=[" + HostNames.ANY_V6 + "]:0" : "")
+        + (topology.hosts().stream().allMatch(LOOPBACK::equals) ? ON_LOOPBACK : "")
         + "|control-mode=manual";
   }
 

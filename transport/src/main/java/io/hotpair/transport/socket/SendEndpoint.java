@@ -426,6 +426,8 @@ public final class SendEndpoint extends SendChannelEndpoint {
         separate = new SendingSocket(channel);
         separateSockets.put(index, separate);
         channel.configureBlocking(false);
+        InetSocketAddress shared = (InetSocketAddress) sendDatagramChannel.getLocalAddress();
+        channel.bind(new InetSocketAddress(shared.getAddress(), 0));
       }
       return separate.send(bytes, segmentLength, to);
     }
