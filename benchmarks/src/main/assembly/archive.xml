@@ -10,6 +10,10 @@
   </formats>
   <files>
     <file>
+      <source>src/main/assembly/README.md</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>../hotpair</source>
       <fileMode>0755</fileMode>
     </file>

@@ -55,6 +55,7 @@ final class BackupCommands {
 
     @Option(
         names = "--rate",
+        paramLabel = "RATE",
         description = "Operations per second. Default: ${DEFAULT-VALUE}.",
         defaultValue = "1000")
     private long rate;

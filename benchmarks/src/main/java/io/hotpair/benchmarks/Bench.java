@@ -47,12 +47,19 @@ public final class Bench {
 
   /** Runs a command and exits with 0 on success, 1 on failure, or 2 for an invalid option. */
   public static void main(String[] arguments) {
-    System.exit(
-        new CommandLine(new Bench())
-            .setCaseInsensitiveEnumValuesAllowed(true)
-            .setParameterExceptionHandler(OneLineErrors::onWrongParameter)
-            .setExecutionExceptionHandler(Bench::onFailure)
-            .execute(arguments));
+    System.exit(commandLine().execute(arguments));
+  }
+
+  static CommandLine commandLine() {
+    return new CommandLine(new Bench())
+        .setCaseInsensitiveEnumValuesAllowed(true)
+        .setParameterExceptionHandler(OneLineErrors::onWrongParameter)
+        .setExecutionExceptionHandler(Bench::onFailure)
+        .setExecutionStrategy(
+            parsed -> {
+              RateLists.requireUnambiguous(parsed);
+              return new CommandLine.RunLast().execute(parsed);
+            });
   }
 
   /**

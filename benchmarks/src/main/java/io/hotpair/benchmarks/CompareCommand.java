@@ -62,6 +62,7 @@ final class CompareCommand extends RateCommand {
 
   @Option(
       names = "--measure",
+      paramLabel = "MEASURE",
       description = "What to measure: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.",
       defaultValue = "latency")
   private Measure measure;

@@ -13,6 +13,7 @@ final class FailoverArguments {
 
   @Option(
       names = "--repeat",
+      paramLabel = "N",
       description =
           "Faults per run. Default: 20. With --quick, the default is a total of 4 faults, "
               + "divided among the compared systems.")
@@ -20,12 +21,14 @@ final class FailoverArguments {
 
   @Option(
       names = "--kill",
+      paramLabel = "TARGET",
       description = "The node to hit: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.",
       defaultValue = "primary")
   private FailoverRig.Victim victim;
 
   @Option(
       names = "--blow",
+      paramLabel = "FAULT",
       description = {
         "The fault: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.",
         "'cut' isolates the node, and 'link' partitions it from the other node only. Both use"

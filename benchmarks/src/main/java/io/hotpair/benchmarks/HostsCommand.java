@@ -5,6 +5,7 @@ import io.hotpair.benchmarks.remote.Launcher;
 import io.hotpair.benchmarks.remote.Login;
 import io.hotpair.benchmarks.remote.NamedHost;
 import io.hotpair.benchmarks.remote.Payload;
+import io.hotpair.benchmarks.system.AeronClusterSystem;
 import io.hotpair.benchmarks.system.AeronClusterTuning;
 import io.hotpair.benchmarks.system.Cores;
 import io.hotpair.engine.command.BuildVersion;
@@ -149,17 +150,20 @@ final class HostsCommand implements Runnable {
 
   @Option(
       names = "--runs",
+      paramLabel = "N",
       description =
           "Runs per system and measurement, each with new processes. Default: 6, or 1 with --quick.")
   private @Nullable Integer runs;
 
   @Option(
       names = "--seconds",
+      paramLabel = "SECONDS",
       description = "Measured seconds per run and rate. Default: 10, or 3 with --quick.")
   private @Nullable Integer seconds;
 
   @Option(
       names = "--warm-up",
+      paramLabel = "SECONDS",
       description = "Maximum seconds of warm-up per run and rate. Default: 30, or 5 with --quick.")
   private @Nullable Integer warmUp;
 
@@ -179,17 +183,19 @@ final class HostsCommand implements Runnable {
       paramLabel = "MS",
       description =
           "Aeron Cluster's leader heartbeat timeout in the failovers. 0 keeps its default of 10 s. Default: ${DEFAULT-VALUE}.",
-      defaultValue = "100")
+      defaultValue = AeronClusterSystem.BEST_TIMEOUT_MS)
   private long peerTimeoutMs;
 
   @Option(
       names = "--peer-idle",
+      paramLabel = "STRATEGY",
       description =
           "Aeron Cluster's idle strategy: ${COMPLETION-CANDIDATES}. Default: the best for the cores.")
   private AeronClusterTuning.@Nullable Idle peerIdle;
 
   @Option(
       names = "--peer-threads",
+      paramLabel = "MODE",
       description =
           "Threading mode of Aeron Cluster's media drivers: ${COMPLETION-CANDIDATES}. Default: the best for the cores.")
   private AeronClusterTuning.@Nullable Threads peerThreads;

@@ -67,27 +67,35 @@ final class LoadArguments {
               + " generated orders.")
   private Path orders;
 
-  @Option(names = "--seed", description = "Seed for generated operations.", defaultValue = "1")
+  @Option(
+      names = "--seed",
+      paramLabel = "SEED",
+      description = "Seed for generated operations.",
+      defaultValue = "1")
   private long seed;
 
   @Option(
       names = "--clients",
+      paramLabel = "N",
       description = "Number of clients, all driven by one thread. Default: ${DEFAULT-VALUE}.",
       defaultValue = "1")
   private int clients;
 
   @Option(
       names = "--runs",
+      paramLabel = "N",
       description = "Runs per system, each with new processes. Default: 5, or 1 with --quick.")
   private Integer runs;
 
   @Option(
       names = "--seconds",
+      paramLabel = "SECONDS",
       description = "Measured seconds per run. Default: 20, or 5 with --quick.")
   private Double seconds;
 
   @Option(
       names = "--warm-up",
+      paramLabel = "SECONDS",
       description =
           "Maximum seconds of warm-up load per run. 0 measures cold processes. Default: 40, 180"
               + " for the saturated rate, or with --quick what fits in two minutes.")
@@ -95,6 +103,7 @@ final class LoadArguments {
 
   @Option(
       names = "--cores",
+      paramLabel = "PLACEMENT",
       description =
           "Placement of the nodes' threads: any, or spread over the cores. Default:"
               + " ${DEFAULT-VALUE}.",
@@ -125,6 +134,7 @@ final class LoadArguments {
 
   @Option(
       names = "--peer-idle",
+      paramLabel = "STRATEGY",
       description =
           "Aeron Cluster's idle strategy: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.",
       defaultValue = "yield")
@@ -132,6 +142,7 @@ final class LoadArguments {
 
   @Option(
       names = "--peer-threads",
+      paramLabel = "MODE",
       description =
           "Threading mode of Aeron Cluster's media drivers: ${COMPLETION-CANDIDATES}. Default:"
               + " ${DEFAULT-VALUE}.",
@@ -148,6 +159,7 @@ final class LoadArguments {
 
   @Option(
       names = "--dir",
+      paramLabel = "DIR",
       description = "Directory for journals during the run. Default: ${DEFAULT-VALUE}.",
       defaultValue = "hotpair-bench")
   private Path directory;

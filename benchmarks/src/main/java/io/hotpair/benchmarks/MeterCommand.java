@@ -81,12 +81,14 @@ final class MeterCommand implements Runnable {
 
   @Option(
       names = "--runs",
+      paramLabel = "N",
       description = "Measured slices per build. Default: ${DEFAULT-VALUE}.",
       defaultValue = "10")
   private int runs;
 
   @Option(
       names = "--seconds",
+      paramLabel = "SECONDS",
       description = "Seconds per slice. Default: ${DEFAULT-VALUE}.",
       defaultValue = "1")
   private double seconds;
@@ -100,6 +102,7 @@ final class MeterCommand implements Runnable {
 
   @Option(
       names = "--dir",
+      paramLabel = "DIR",
       description = "Directory for journals during the run. Default: ${DEFAULT-VALUE}.",
       defaultValue = "hotpair-bench")
   private Path directory;

@@ -58,6 +58,7 @@ final class ResultsCommand implements Callable<Integer> {
 
   @Option(
       names = "--profile",
+      paramLabel = "PROFILE",
       description =
           "'full' takes hours. 'short' takes 90"
               + " minutes. 'smoke' only tests the commands. Default: ${DEFAULT-VALUE}.",

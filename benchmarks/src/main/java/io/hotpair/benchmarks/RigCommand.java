@@ -81,6 +81,7 @@ abstract class RigCommand implements Runnable {
   abstract static class AtOneRate extends RigCommand {
     @Option(
         names = "--rate",
+        paramLabel = "RATE",
         description = "Operations per second. Default: ${DEFAULT-VALUE}.",
         defaultValue = "10000")
     long rate;
@@ -157,6 +158,7 @@ abstract class RigCommand implements Runnable {
   static final class Idle extends RigCommand implements Headline {
     @Option(
         names = "--rate",
+        paramLabel = "RATE",
         description = "Operations per second during the warm-up. Default: ${DEFAULT-VALUE}.",
         defaultValue = "10000")
     private long rate;
@@ -177,6 +179,7 @@ abstract class RigCommand implements Runnable {
 
     @Option(
         names = "--count",
+        paramLabel = "N",
         description = "Number of sessions, and of subscribers. Default: ${DEFAULT-VALUE}.")
     private int count = MAX_COUNT;
 
@@ -196,6 +199,7 @@ abstract class RigCommand implements Runnable {
   static final class Traders extends AtOneRate {
     @Option(
         names = "--users",
+        paramLabel = "N",
         description = "Number of users. Default: ${DEFAULT-VALUE}.",
         defaultValue = "1000")
     private int users;

@@ -42,6 +42,17 @@ class ReferenceTest {
   }
 
   @Test
+  void shouldShowNoFieldNameAndNoEmptyDefault() {
+    String help =
+        CommandReference.of(Hotpair.commandLine(), new CommandLine(Bench.class)).toString();
+    assertEquals(
+        List.of(),
+        help.lines()
+            .filter(line -> line.matches(".*([= ]<[a-z]\\w*>|Default: (\\{}|\\[]|null)).*"))
+            .toList());
+  }
+
+  @Test
   void shouldListAllSettings() throws IOException {
     StringWriter page = new StringWriter().append('\n');
     CommandLine hotpair = Hotpair.commandLine().setOut(new PrintWriter(page));

@@ -18,13 +18,13 @@ final class ReadmeResults {
 
   private static final Pattern RATE = Pattern.compile("--rate ([0-9]+)");
 
-  /** A line of the table. In the title, RATE stands for the rate of the section's command. */
+  /** A line of the table. RATE and TIMEOUT in the title come from the section's command. */
   private record Line(String title, Section section, Row row, String unit) {}
 
   private static final List<Line> LINES =
       List.of(
           new Line(
-              "Pause after the primary's process is killed (Aeron Cluster with a 100 ms timeout)",
+              "Pause after the primary's process is killed (Aeron Cluster with a TIMEOUT ms timeout)",
               Section.KILLED,
               SectionLayout.GAP,
               "ms"),
@@ -74,7 +74,9 @@ final class ReadmeResults {
     for (Line line : LINES) {
       SectionResult result = results.get(line.section());
       if (isPresentable(result)) {
-        text.append("| ").append(line.title().replace("RATE", rateOf(result)));
+        text.append("| ")
+            .append(
+                line.title().replace("RATE", rateOf(result)).replace("TIMEOUT", timeoutOf(result)));
         for (Optional<Spread> spread :
             List.of(
                 line.row().in(result.bench(), Tables.HOTPAIR),
@@ -120,6 +122,10 @@ final class ReadmeResults {
   private static String rounded(double value) {
     BigDecimal digits = BigDecimal.valueOf(value).round(new MathContext(2));
     return String.format(Locale.ROOT, "%,." + Math.max(0, digits.scale()) + "f", digits);
+  }
+
+  private static String timeoutOf(SectionResult result) {
+    return result.command().replaceFirst(".*--peer-timeout-ms (\\d+).*", "$1");
   }
 
   private static String rateOf(SectionResult result) {

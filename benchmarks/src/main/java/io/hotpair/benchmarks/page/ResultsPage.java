@@ -60,8 +60,8 @@ final class ResultsPage {
         All processes ran on one machine, shared its cores, and communicated without leaving it.
         **Nothing here was measured on a real network.** A load with a rate is open-loop, and latency counts from each operation's intended
         send time. The systems in one table ran in turn. Compare values only within one table. A value is the median of all runs, slices
-        or faults, followed by their range. A ratio is the median over their pairs. It is shown only if the pairs pass a sign test at 5%,
-        and is otherwise "no difference". The slices of one run share their processes, so trust only large ratios.
+        or faults, followed by their range. A ratio is the median over their pairs. It is "not significant" unless the pairs pass a sign test at 5%.
+        The slices of one run share their processes, so trust only large ratios.
 
         The [benchmarks README](../benchmarks/README.md#the-results-page) explains how to produce this page, and describes the
         [method](../benchmarks/README.md#method) and [Aeron Cluster's setup](../benchmarks/README.md#other-systems).

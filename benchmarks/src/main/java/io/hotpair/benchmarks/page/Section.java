@@ -65,12 +65,12 @@ public enum Section {
       "--rate 10000 --runs 3 --warm-up 12 --seconds 3 --set hotpair.warm.up=failover",
       "--rate 500 --runs 1 --warm-up 0 --seconds 0.2"),
   KILLED(
-      "bench compare --peer aeron-cluster --peer-timeout-ms 100 OLDER WORKLOAD --measure failover",
+      "bench compare --peer aeron-cluster --peer-timeout-ms 120 OLDER WORKLOAD --measure failover",
       "--rate 10000 --runs 2 --warm-up 20 --repeat 10",
       "--rate 10000 --runs 2 --warm-up 6 --repeat 3 --set hotpair.warm.up=failover",
       "--rate 500 --runs 1 --warm-up 0 --repeat 1"),
   STOPPED(
-      "bench compare --peer aeron-cluster --peer-timeout-ms 100 WORKLOAD --measure failover --blow stop",
+      "bench compare --peer aeron-cluster --peer-timeout-ms 120 WORKLOAD --measure failover --blow stop",
       "--rate 10000 --runs 2 --warm-up 20 --repeat 10",
       "--rate 10000 --runs 2 --warm-up 3 --repeat 3 --set hotpair.warm.up=failover",
       "--rate 500 --runs 1 --warm-up 0 --repeat 1"),

@@ -61,12 +61,12 @@ final class Tables {
         if (!system.startsWith(PEER)) {
           spread
               .flatMap(it -> ratio(result, row, it))
-              .ifPresent(it -> table.put(key, "Hotpair / " + titleOf(system), it));
+              .ifPresent(it -> table.put(key, "Hotpair against " + titleOf(system), it));
         }
       }
       row.ofBestPeer(result)
           .flatMap(it -> ratio(result, row, it))
-          .ifPresent(it -> table.put(key, "Hotpair / " + best + "Aeron Cluster", it));
+          .ifPresent(it -> table.put(key, "Hotpair against " + best + "Aeron Cluster", it));
     }
     return table.toString();
   }
@@ -79,7 +79,7 @@ final class Tables {
         .filter(it -> it.figure().equals(other.figure()))
         .filter(Ratio::hasEnoughPairs)
         .findFirst()
-        .map(it -> it.pairsAgree() ? Table.number(it.pairRatio()) : "no difference");
+        .map(Ratio::verdict);
   }
 
   /** Returns a column of Hotpair's results for each label, with the given heading. */

@@ -103,7 +103,6 @@ final class Comparison implements Runnable {
                             : " and " + Path.of(job.input()).getFileName()));
     progress.begin(workload, facts, checks, warnings);
     for (Job.Part part : job.parts()) {
-      print("Measuring: " + part);
       measure(part, hotpair, load);
     }
   }
@@ -203,7 +202,7 @@ final class Comparison implements Runnable {
       systems.add(
           setups.peer(isFailover ? job.peerTimeoutMs() : AeronClusterSystem.DEFAULT_TIMEOUT));
     }
-    progress.measure(part, rig, systems, new ResultCollector(out));
+    progress.measure(part, rig, systems, new ResultCollector(out, false));
   }
 
   /**

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -45,8 +46,9 @@ public final class Launcher {
   public void run(Login login, Payload payload) {
     Runtime.getRuntime().addShutdownHook(new Thread(this::onExit, "bench-cleaner"));
     try {
+      checkAll(login, payload);
       for (Role role : Role.values()) {
-        connect(login, role, payload);
+        install(role, payload);
       }
       sessions.get(Role.CLIENT).send(MessageLines.encode(new Message.Run(job)));
     } catch (IOException | CommandException e) {
@@ -59,9 +61,24 @@ public final class Launcher {
     }
   }
 
-  private void connect(Login login, Role role, Payload payload) throws IOException {
+  /** Reports the problems of all hosts at once, before anything is copied. */
+  private void checkAll(Login login, Payload payload) throws IOException {
+    Set<String> problems = new LinkedHashSet<>();
+    for (Role role : Role.values()) {
+      try {
+        check(login, role, payload);
+      } catch (CommandException e) {
+        problems.add(e.getMessage());
+      }
+    }
+    if (!problems.isEmpty()) {
+      throw new CommandException(String.join("; ", problems));
+    }
+  }
+
+  private void check(Login login, Role role, Payload payload) throws IOException {
     NamedHost host = job.host(role);
-    out.println("Copying the benchmark to " + host.name() + " (" + job.titleOf(role) + ").");
+    out.println("Checking " + host.name() + " (" + job.titleOf(role) + ").");
     byte[] script =
         SessionScript.of(login, role, host.cores(), payload).getBytes(StandardCharsets.UTF_8);
     SshSession session;
@@ -72,7 +89,14 @@ public final class Launcher {
       session = SshSession.open(login, host.name(), script);
       sessions.put(role, session);
     }
-    session.install(script, payload.filesFor(role).values());
+    session.check(script);
+  }
+
+  private void install(Role role, Payload payload) {
+    out.println(
+        "Copying the benchmark to " + job.host(role).name() + " (" + job.titleOf(role) + ").");
+    SshSession session = sessions.get(role);
+    session.install(payload.filesFor(role).values());
     session.listen(this::onLine, end::complete);
   }
 

@@ -1,5 +1,6 @@
 package io.hotpair.benchmarks.remote;
 
+import io.hotpair.benchmarks.report.Summary;
 import io.hotpair.benchmarks.result.BenchResult;
 import io.hotpair.benchmarks.result.HostFacts;
 import io.hotpair.benchmarks.result.HostsResult;
@@ -35,6 +36,7 @@ final class Progress implements HistogramSink {
   /** The histograms of the current attempt, which is discarded if the machine stalls. */
   private final List<Message> histograms = new CopyOnWriteArrayList<>();
 
+  private int started;
   private String workload = "";
   private List<HostFacts> hosts = List.of();
   private List<Check> checks = List.of();
@@ -67,6 +69,16 @@ final class Progress implements HistogramSink {
         new Rig() {
           @Override
           public void run(BenchSystem system, int run, ResultCollector into) {
+            int all = job.parts().size() * job.runs() * systems.size();
+            into.note(
+                "Run "
+                    + ++started
+                    + " of "
+                    + all
+                    + ": "
+                    + part
+                    + ", "
+                    + Summary.titleOf(system.name()));
             attempt.runAll(List.of(system), run, into);
             histograms.forEach(launcher);
             store(part, systems, into);

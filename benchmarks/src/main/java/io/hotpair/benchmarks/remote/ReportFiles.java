@@ -3,10 +3,12 @@ package io.hotpair.benchmarks.remote;
 import io.hotpair.benchmarks.report.HostsReport;
 import io.hotpair.benchmarks.report.Summary;
 import io.hotpair.benchmarks.result.HostsResult;
+import io.hotpair.benchmarks.result.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +60,10 @@ final class ReportFiles {
     return latest == null
         ? ""
         : "\n"
+            + Summary.conclusion(latest).stream()
+                .map(sentence -> Terminal.wrap(sentence) + "\n")
+                .collect(Collectors.joining())
+            + "\n"
             + Summary.of(latest)
             + "\nThe report has "
             + latest.warnings().size()

@@ -35,6 +35,9 @@ final class SessionScript {
   /** A copy is abandoned if it is slower than this, because the connection may be broken. */
   private static final long MIN_BYTES_PER_SECOND = 50_000;
 
+  /** How long a checked host waits for its turn to receive the files. */
+  private static final long MAX_WAIT_S = 7_200;
+
   private SessionScript() {}
 
   static String of(Login login, Role role, Cores cores, Payload payload) throws IOException {
@@ -52,6 +55,7 @@ final class SessionScript {
           .ifPresent(value -> script.add("export " + name + "=" + quote(value)));
     }
     script.add("prepare");
+    script.add("receive tmp/go 1 " + MAX_WAIT_S); // the other hosts are checked meanwhile
     for (Map.Entry<String, Path> file : payload.filesFor(role).entrySet()) {
       long bytes = Files.size(file.getValue());
       long seconds = HostAgent.SILENCE_S + bytes / MIN_BYTES_PER_SECOND;

@@ -42,20 +42,31 @@ final class SshSession {
     errorReader = daemon(this::readErrors);
   }
 
-  /** Starts ssh. The host does nothing until {@link #install} sends the script. */
+  /** Starts ssh. The host does nothing until {@link #check} sends the script. */
   static SshSession open(Login login, String host, byte[] script) throws IOException {
     return new SshSession(host, new ProcessBuilder(login.command(host, script.length)).start());
   }
 
-  /** Runs the script, sends it the files, and waits for the agent. */
-  void install(byte[] script, Collection<Path> files) {
+  /** Starts the script, and waits until it has checked the host. */
+  void check(byte[] script) {
+    try {
+      ssh.getOutputStream().write(script);
+      ssh.getOutputStream().flush();
+      await(SessionScript.REQUEST);
+      isConnected = true;
+    } catch (IOException e) {
+      throw new CommandException(whyEnded(e.getMessage()), e);
+    }
+  }
+
+  /** Sends the files to a checked host, and waits for the agent. */
+  void install(Collection<Path> files) {
     try {
       OutputStream out = ssh.getOutputStream();
-      out.write(script);
+      out.write('\n'); // ends the script's wait
       out.flush();
       for (Path file : files) {
         await(SessionScript.REQUEST);
-        isConnected = true;
         Files.copy(file, out);
         out.flush();
       }

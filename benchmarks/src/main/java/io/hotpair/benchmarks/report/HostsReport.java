@@ -22,11 +22,12 @@ public final class HostsReport {
       "With several runs, a value is their median, with their range. Operations are sent at a fixed rate,"
           + " and latency counts from the time at which each was due. The client's clock times everything.";
   private static final String RATIO =
-      "The systems ran in turn. The ratio is Hotpair's value divided by Aeron Cluster's. It is marked unless"
-          + " the pairs of runs pass a sign test at 5%. Only Hotpair's journal is searched for lost operations.";
+      "The systems ran in turn. A ratio is the median over the pairs of runs. It is marked unless the pairs pass a"
+          + " sign test at 5%. Only Hotpair's journal is searched for lost operations. Our client of Aeron Cluster"
+          + " never resends an operation that was in flight during a failover, although an application could.";
   private static final String TIMELINE =
       "Each point is the longest wait of the operations"
-          + " that were due within 20 ms. An operation that its client abandoned counts until answers resume.";
+          + " that were due within 20 ms. An operation that was not resent counts until answers resume.";
 
   /** The settings that matter most. The details have all others. */
   private static final Set<String> SETUP =
@@ -65,6 +66,8 @@ public final class HostsReport {
     if (!result.warnings().isEmpty()) {
       page.alert("Read the warnings below the results before you rely on them.");
     }
+    page.heading("Conclusion");
+    page.text(String.join(" ", Summary.conclusion(result)));
     page.heading("Results");
     page.table(Summary.of(result).rows());
     page.text(isComparison ? METHOD + " " + RATIO : METHOD);
@@ -102,7 +105,9 @@ public final class HostsReport {
       String floor = settings.get(Setting.PATIENCE_FLOOR_US.key());
       text.append(
           floor == null
-              ? "Aeron Cluster's timeouts: " + settings.get("time-outs") + ". "
+              ? "Aeron Cluster's timeouts: "
+                  + settings.get("time-outs")
+                  + ". The default of --peer-timeout-ms is the best that we found on our machine. "
               : "Hotpair's failure-detection timeout is at least " + floor + " µs. ");
     }
     return text.toString();

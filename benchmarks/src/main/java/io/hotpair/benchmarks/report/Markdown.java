@@ -22,7 +22,7 @@ public final class Markdown {
       text.append('\n').append(RunQueueLatency.MEANING).append("\n");
     }
     if (!result.ratios().isEmpty()) {
-      text.append('\n').append(ratios(result, "medians", r -> Table.number(r.ratio())));
+      text.append('\n').append(ratios(result, "medians", r -> Ratio.text(r.ratio())));
     }
     if (result.ratios().stream().anyMatch(ratio -> ratio.pairs() > 1)) {
       text.append('\n').append(ratios(result, "pairs of runs", Markdown::pairs));
@@ -49,15 +49,13 @@ public final class Markdown {
   }
 
   static String pairs(Ratio ratio) {
-    String doubt = ratio.hasEnoughPairs() ? "no difference" : "too few runs";
-    String verdict = ratio.pairsAgree() ? Table.number(ratio.pairRatio()) : doubt;
-    return verdict + ": " + ratio.lower() + " lower, " + ratio.higher() + " higher";
+    return ratio.verdict() + ": " + ratio.lower() + " lower, " + ratio.higher() + " higher";
   }
 
   private static Table ratios(BenchResult result, String what, Function<Ratio, String> cell) {
     Table table = new Table("ratio of " + what, "load");
     for (Ratio ratio : result.ratios()) {
-      List<String> row = List.of(ratio.system() + " / " + ratio.other(), ratio.label());
+      List<String> row = List.of(ratio.system() + " against " + ratio.other(), ratio.label());
       table.put(row, ratio.figure(), cell.apply(ratio));
     }
     return table;

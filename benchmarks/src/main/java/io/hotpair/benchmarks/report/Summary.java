@@ -9,6 +9,8 @@ import io.hotpair.benchmarks.result.Table;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The main figures of a benchmark on several hosts, with a column for each system. */
@@ -42,7 +44,7 @@ public final class Summary {
         new Row("gap µs", "Primary " + state + ": time without answers, ms", US_PER_MS),
         new Row(
             "given up by the client",
-            "Primary " + state + ": operations that the client abandoned",
+            "Primary " + state + ": operations that our client did not resend",
             1),
         new Row("never answered", "Primary " + state + ": other unanswered operations", 1),
         new Row("answered and lost", "Primary " + state + ": acknowledged operations lost", 1));
@@ -55,6 +57,72 @@ public final class Summary {
         .parts()
         .forEach((part, results) -> add(table, ROWS.getOrDefault(part, List.of()), results));
     return table;
+  }
+
+  /** Returns one sentence each on latency, the saturated rate and failover, if it was measured. */
+  public static List<String> conclusion(HostsResult result) {
+    String kill = finding(result, "kill", "gap µs", "ms", US_PER_MS);
+    String hang = finding(result, "hang", "gap µs", "ms", US_PER_MS);
+    String pauses =
+        Stream.of(
+                sentence("when its primary is killed is ", kill, ""),
+                sentence("when its primary hangs is ", hang, ""))
+            .filter(part -> !part.isEmpty())
+            .collect(Collectors.joining("; its pause "));
+    BenchResult latency = result.parts().get("latency");
+    String load = latency == null || latency.runs().isEmpty() ? "" : latency.runs().get(0).label();
+    return Stream.of(
+            sentence(
+                "At " + load + ", Hotpair's median latency is ",
+                finding(result, "latency", "p50 µs", "µs", 1),
+                "."),
+            sentence(
+                "Hotpair's saturated rate is ",
+                finding(result, "saturation", "answers/s", "operations/s", 1),
+                "."),
+            sentence("Hotpair's pause ", pauses, "."))
+        .filter(sentence -> !sentence.isEmpty())
+        .toList();
+  }
+
+  private static String sentence(String start, String finding, String end) {
+    return finding.isEmpty() ? "" : start + finding + end;
+  }
+
+  /** Describes a figure under the first load, or returns an empty string if it is missing. */
+  private static String finding(
+      HostsResult result, String part, String figure, String unit, double divisor) {
+    BenchResult results = result.parts().get(part);
+    List<Spread> spreads =
+        results == null
+            ? List.of()
+            : results.spreads().stream().filter(it -> it.figure().equals(figure)).toList();
+    Spread own =
+        spreads.stream()
+            .filter(it -> titleOf(it.system()).equals(HOTPAIR))
+            .findFirst()
+            .orElse(null);
+    if (results == null || own == null) {
+      return "";
+    }
+    StringBuilder text = new StringBuilder(Table.number(own.median() / divisor) + " " + unit);
+    for (Ratio ratio : results.ratios()) {
+      for (Spread peer : spreads) {
+        if (ratio.figure().equals(figure)
+            && ratio.label().equals(own.label())
+            && peer.label().equals(own.label())
+            && peer.system().equals(ratio.other())) {
+          text.append(
+              ", against "
+                  + Table.number(peer.median() / divisor)
+                  + " for "
+                  + PEER
+                  + ": "
+                  + ratio.verdict());
+        }
+      }
+    }
+    return text.toString();
   }
 
   private static void add(Table table, List<Row> rows, BenchResult result) {
@@ -70,14 +138,14 @@ public final class Summary {
           if (ratio.label().equals(load)
               && ratio.figure().equals(row.figure)
               && ratio.ratio() > 0) {
-            table.put(key, "Ratio", verdict(ratio));
+            table.put(key, "Hotpair's value is", ratio.verdict());
           }
         }
       }
     }
   }
 
-  static String titleOf(String system) {
+  public static String titleOf(String system) {
     return system.startsWith("hotpair") ? HOTPAIR : PEER;
   }
 
@@ -90,10 +158,5 @@ public final class Summary {
         s.least() / divisor,
         s.most() / divisor,
         s.runs());
-  }
-
-  private static String verdict(Ratio ratio) {
-    String doubt = ratio.hasEnoughPairs() ? " (no difference)" : " (too few runs)";
-    return Table.number(ratio.ratio()) + (ratio.pairsAgree() ? "" : doubt);
   }
 }

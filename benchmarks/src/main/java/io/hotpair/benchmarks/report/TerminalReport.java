@@ -59,8 +59,8 @@ public final class TerminalReport {
     for (Ratio ratio : result.ratios()) {
       Table table = tables.get(ratio.label());
       List<String> row = List.of(ratio.figure());
-      String systems = ratio.system() + " / " + ratio.other();
-      table.put(row, systems, Table.number(ratio.ratio()));
+      String systems = ratio.system() + " against " + ratio.other();
+      table.put(row, systems, Ratio.text(ratio.ratio()));
       if (ratio.pairs() > 1) {
         table.put(row, systems + ", run by run", Markdown.pairs(ratio));
       }

@@ -56,7 +56,8 @@ final class TimeLine {
     for (int i = rows.size() - 1; i >= 0; i--) {
       double[] row = rows.get(i);
       boolean isAnswered = row[ANSWERS] > 0;
-      answersResume = isAnswered ? row[SECONDS] : answersResume;
+      // The row's first operation has waited longest, until the end of the outage.
+      answersResume = isAnswered ? row[SECONDS] + row[GREATEST_US] / US_PER_S : answersResume;
       double silence = (answersResume - row[SECONDS]) * US_PER_S;
       greatest[i] = isAnswered ? row[GREATEST_US] : silence;
     }

@@ -74,6 +74,23 @@ public record Ratio(
     return pairs > 5;
   }
 
+  /** Words a ratio of the first system to another, such as "3.00 times lower". */
+  public static String text(double ratio) {
+    if (ratio <= 0 || !Double.isFinite(ratio)) {
+      return ratio == 0 ? "lower" : "unknown";
+    }
+    String factor = Table.number(Math.max(ratio, 1 / ratio));
+    return factor.equals("1.00")
+        ? "equal"
+        : factor + (ratio < 1 ? " times lower" : " times higher");
+  }
+
+  /** Words the median ratio within the pairs, and marks it if chance could explain it. */
+  public String verdict() {
+    String doubt = hasEnoughPairs() ? " (not significant)" : " (too few runs)";
+    return text(pairs > 0 ? pairRatio : ratio) + (pairsAgree() ? "" : doubt);
+  }
+
   /** Returns the number of pairs in which the first system's value was higher. */
   public int higher() {
     return pairs - lower - ties;

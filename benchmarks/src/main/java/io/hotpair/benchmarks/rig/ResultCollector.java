@@ -24,10 +24,17 @@ public final class ResultCollector {
   private final PrintStream out;
   private final List<RunResult> results = new ArrayList<>();
   private final List<String> troubles = new ArrayList<>();
+  private final boolean printsFigures;
   private int repeats;
 
   public ResultCollector(PrintStream out) {
+    this(out, true);
+  }
+
+  /** Creates a collector that prints each run's figures only if {@code printsFigures} is true. */
+  public ResultCollector(PrintStream out, boolean printsFigures) {
     this.out = out;
+    this.printsFigures = printsFigures;
   }
 
   /**
@@ -96,6 +103,9 @@ public final class ResultCollector {
       return;
     }
     keep(result);
+    if (!printsFigures) {
+      return;
+    }
     StringJoiner figures = new StringJoiner(",");
     result.figures().forEach((name, value) -> figures.add(" " + name + " " + Table.number(value)));
     note(result.system() + " " + result.label() + " run " + result.run() + ":" + figures);
@@ -108,7 +118,7 @@ public final class ResultCollector {
     return !isAllTimed && RATES.stream().anyMatch(name -> figures.getOrDefault(name, 1.0) < 1);
   }
 
-  void note(String text) {
+  public void note(String text) {
     out.println(Terminal.wrap(text));
     out.flush();
   }

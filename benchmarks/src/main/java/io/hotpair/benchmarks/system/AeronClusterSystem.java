@@ -31,6 +31,9 @@ public record AeronClusterSystem(
   /** The timeout value that selects Aeron Cluster's default timeouts. */
   public static final long DEFAULT_TIMEOUT = 0;
 
+  /** The shortest leader timeout with which no failover took seconds. */
+  public static final String BEST_TIMEOUT_MS = "120";
+
   @Override
   public String name() {
     String timeout = heartbeatTimeoutMs == DEFAULT_TIMEOUT ? "" : "-" + heartbeatTimeoutMs + "ms";

@@ -4,11 +4,14 @@ import io.aeron.cluster.ConsensusModule;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** Short leader and election timeouts for Aeron Cluster, in the proportions of its defaults. */
+/**
+ * Short leader and election timeouts for Aeron Cluster. benchmarks/README.md has the search that
+ * chose the proportions.
+ */
 record AeronClusterTimeouts(long timeoutMs) {
-  // The defaults are 10 s for the leader's timeout, and 200 ms, 1 s and 100 ms for these.
+  // Aeron's defaults are 10 s for the leader's timeout, and 200 ms, 1 s and 100 ms for these.
   private static final int HEARTBEAT_DIVISOR = 50;
-  private static final int ELECTION_DIVISOR = 10;
+  private static final int ELECTION_DIVISOR = 6;
   private static final int STATUS_DIVISOR = 100;
 
   /** The time allowed at startup for all nodes to appear. */

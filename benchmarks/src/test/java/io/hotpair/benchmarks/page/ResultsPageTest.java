@@ -43,7 +43,7 @@ class ResultsPageTest {
   }
 
   @Test
-  void shouldShowARatioOnlyIfThePairsAgree() {
+  void shouldMarkARatioUnlessThePairsAgree() {
     List<RunResult> runs = new ArrayList<>();
     for (int pair = 1; pair <= 6; pair++) {
       runs.add(run(Tables.HOTPAIR, pair, 100));
@@ -52,8 +52,10 @@ class ResultsPageTest {
       runs.add(run(Tables.OLDER, pair, pair == 1 ? 90 : 200));
     }
     String page = page(Map.of(Section.HEADLINE, headline("", runs)));
-    assertContains(page, "| Hotpair / Older build | Hotpair / best Aeron Cluster |");
-    assertContains(page, "| 100 | 500 | 400 | 200 (90 to 200) | no difference | 0.250 |");
+    assertContains(page, "| Hotpair against Older build | Hotpair against best Aeron Cluster |");
+    assertContains(
+        page,
+        "| 100 | 500 | 400 | 200 (90 to 200) | 2.00 times lower (not significant) | 4.00 times lower |");
   }
 
   @Test

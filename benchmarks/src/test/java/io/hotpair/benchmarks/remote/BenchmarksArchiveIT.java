@@ -28,7 +28,7 @@ class BenchmarksArchiveIT {
             .env("HOTPAIR_JAVA_OPTIONS", "-Xshare:auto") // spares the class data archive
             .within(Duration.ofMinutes(3))
             .expect(0);
-    assertTrue(output.contains("hotpair / aeron-cluster"), output);
+    assertTrue(output.contains("hotpair against aeron-cluster"), output);
   }
 
   @Test

@@ -89,7 +89,7 @@ class HostsIT {
         " --cores " + CorePlacement.SPREAD.coreOf(0) + " --cores " + CorePlacement.SPREAD.coreOf(1);
 
     Process bench = bench("--host a,b,c,d " + BRIEF + cores + cores).start(log);
-    awaitWhileAlive(bench, () -> TestFiles.text(log).contains("Measuring: saturation"));
+    awaitWhileAlive(bench, () -> TestFiles.text(log).contains(": saturation, Hotpair"));
     hosts.lab.heal();
 
     assertEquals(0, bench.waitFor(), () -> TestFiles.text(log));
@@ -229,7 +229,7 @@ class HostsIT {
     Process bench = bench("--host a,b,c,d --seconds 600 --warm-up 1 --rate 100").start(log);
     awaitWhileAlive(
         bench,
-        () -> TestFiles.text(log).contains("Measuring: latency") && javaProcessesOn("b") == 2);
+        () -> TestFiles.text(log).contains(": latency, Hotpair") && javaProcessesOn("b") == 2);
 
     hosts.lab.links((from, to) -> from.equals(LAPTOP) || to.equals(LAPTOP), LinkState.CUT);
 
@@ -245,7 +245,7 @@ class HostsIT {
     Process bench = bench("--host a,b,c,d --seconds 600 --warm-up 1 --rate 100").start(log);
     awaitWhileAlive(
         bench,
-        () -> TestFiles.text(log).contains("Measuring: latency") && javaProcessesOn("b") == 2);
+        () -> TestFiles.text(log).contains(": latency, Hotpair") && javaProcessesOn("b") == 2);
 
     hosts.asUser("b", "pkill", "-STOP", "-f", "^java .*HostAgent$").expect(0);
 

@@ -8,6 +8,7 @@ import io.hotpair.benchmarks.result.BenchResult;
 import io.hotpair.benchmarks.result.HostFacts;
 import io.hotpair.benchmarks.result.HostsResult;
 import io.hotpair.benchmarks.result.Machine;
+import io.hotpair.benchmarks.result.Ratio;
 import io.hotpair.benchmarks.result.RunResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -60,9 +61,26 @@ class HostsReportTest {
             "Primary killed: time without answers, ms",
             "4.00 (2.00 to 6.00)",
             "16.0 (8.00 to 24.0)",
-            "0.250 (too few runs)"),
+            "4.00 times lower (too few runs)"),
         Summary.of(result(3)).rows().get(1));
-    assertEquals("0.250", Summary.of(result(6)).rows().get(1).get(3));
+    assertEquals("4.00 times lower", Summary.of(result(6)).rows().get(1).get(3));
+  }
+
+  @Test
+  void shouldStartWithAConclusion() {
+    String page = HostsReport.of(result(6));
+    int at =
+        page.indexOf(
+            "Hotpair's pause when its primary is killed is 7.00 ms, against 28.0 for Aeron Cluster: 4.00 times lower.");
+    assertTrue(at > 0 && at < page.indexOf("<table>"), Summary.conclusion(result(6))::toString);
+  }
+
+  @Test
+  void shouldPrintARatioThatIsNotSignificant() {
+    assertEquals(
+        "2.59 times higher (not significant)",
+        new Ratio("", "", "a", "b", 2.59, 6, 1, 0, 2.59).verdict());
+    assertEquals("equal", Ratio.text(0.999));
   }
 
   @Test

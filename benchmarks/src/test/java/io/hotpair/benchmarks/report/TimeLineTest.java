@@ -19,9 +19,15 @@ class TimeLineTest {
     List<double[]> points = TimeLine.of(rows, 100);
     assertEquals(4, points.size(), "the last row has no answer after it");
     assertArrayEquals(new double[] {0, 100}, points.get(0), 1e-6);
-    assertArrayEquals(new double[] {0.02, 40_000}, points.get(1), 1e-6);
-    assertArrayEquals(new double[] {0.04, 20_000}, points.get(2), 1e-6);
+    assertArrayEquals(new double[] {0.02, 40_300}, points.get(1), 1e-6);
+    assertArrayEquals(new double[] {0.04, 20_300}, points.get(2), 1e-6);
     assertArrayEquals(new double[] {0.06, 300}, points.get(3), 1e-6);
+  }
+
+  @Test
+  void shouldLetAnAbandonedOperationWaitUntilTheNextAnswerArrives() {
+    List<double[]> points = TimeLine.of(List.of(row(1, 0, 0), row(1.5, 2_000_000, 9)), 100);
+    assertArrayEquals(new double[] {1, 2_500_000}, points.get(0), 1e-6);
   }
 
   @Test
