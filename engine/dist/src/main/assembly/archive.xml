@@ -9,6 +9,10 @@
   </formats>
   <files>
     <file>
+      <source>src/main/README.md</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>../../hotpair</source>
       <fileMode>0755</fileMode>
     </file>

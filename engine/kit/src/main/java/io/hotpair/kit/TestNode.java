@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.agrona.concurrent.EpochNanoClock;
 
 /**
  * One node of a {@link TestPair}. Like a node in a separate process, it has its own media driver
@@ -21,12 +22,14 @@ final class TestNode implements AutoCloseable {
   private final Settings settings;
   private final Supplier<ReplicatedService> services;
   private final AtomicReference<AssertionError> outsideRead = new AtomicReference<>();
+  private final EpochNanoClock clock;
   private TestReplica running;
   private ReplicatedService serving;
   private CompletableFuture<Void> ending = CompletableFuture.completedFuture(null);
   private volatile Throwable failure;
 
-  TestNode(Settings settings, Supplier<ReplicatedService> services) {
+  TestNode(Settings settings, Supplier<ReplicatedService> services, EpochNanoClock clock) {
+    this.clock = clock;
     this.settings = settings;
     this.services = services;
   }
@@ -51,6 +54,7 @@ final class TestNode implements AutoCloseable {
                 .settings(settings)
                 .service(service)
                 .serviceFactory(services)
+                .clock(clock)
                 .failureHandler(error -> failure = error));
     running.watchReads(
         read ->
@@ -78,6 +82,13 @@ final class TestNode implements AutoCloseable {
     return isRunning()
         && other.isRunning()
         && running.replica().applied() == other.running.replica().held();
+  }
+
+  /** Returns whether this node is a member that has yet to fire a timer that is due at a time. */
+  boolean hasTimerDueAt(long timeNs) {
+    ReplicaRole role = role();
+    return (role == ReplicaRole.PRIMARY || role == ReplicaRole.HOT)
+        && running.hasTimerDueAt(timeNs);
   }
 
   /** Returns the error that stopped the node, or null. */

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -31,6 +32,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -39,6 +41,8 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.IoUtil;
+import org.agrona.concurrent.EpochNanoClock;
+import org.agrona.concurrent.OffsetEpochNanoClock;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -77,6 +81,8 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   private final Supplier<ReplicatedService> services;
   private final TestNode[] nodes = new TestNode[2];
   private final List<AutoCloseable> resources = new ArrayList<>();
+  private final AtomicLong advancedNs = new AtomicLong();
+  private final EpochNanoClock hostClock = new OffsetEpochNanoClock();
   private Settings requested;
   private Settings settings;
   private Path ownDirectory;
@@ -142,7 +148,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
       for (int id = 0; id < nodes.length; id++) {
         Settings own =
             settings.with(Setting.NODE_ID, id).with(Setting.DIR, directory.resolve("node-" + id));
-        TestNode node = new TestNode(own, services);
+        TestNode node = new TestNode(own, services, this::nowNs);
         nodes[id] = node;
         ReplicatedService service = services.get();
         starts.add(() -> node.start(service));
@@ -371,6 +377,32 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   /** Resumes a node that was suspended by {@link #pause}. */
   public void resume(int nodeId) {
     running(nodeId).launched().resume();
+  }
+
+  /**
+   * Moves the replicated time forward in one jump, and waits until the timers that are then due
+   * have fired. A timer sees the new time, so advance in steps for a timer that repeats. Failure
+   * detection and session timeouts still follow the real time.
+   *
+   * @throws IllegalArgumentException if the duration is negative
+   * @throws AssertionError if the timers take longer than a minute, or a node has failed
+   */
+  @NullMarked
+  public void advanceTime(Duration duration) {
+    requireStarted();
+    if (duration.isNegative()) {
+      throw new IllegalArgumentException(
+          "the replicated time never moves back, so give a positive duration");
+    }
+    long targetNs = Math.addExact(nowNs(), duration.toNanos());
+    advancedNs.addAndGet(duration.toNanos());
+    await(
+        "the due timers have fired",
+        () -> hasPrimary() && Arrays.stream(nodes).noneMatch(node -> node.hasTimerDueAt(targetNs)));
+  }
+
+  private long nowNs() {
+    return hostClock.nanoTime() + advancedNs.get();
   }
 
   /**

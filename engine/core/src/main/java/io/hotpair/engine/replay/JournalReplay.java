@@ -5,6 +5,7 @@ import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.ClosedSessions;
+import io.hotpair.engine.kernel.state.NameReply;
 import io.hotpair.engine.kernel.state.RecordPlayer;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.ServiceBuffer;
@@ -40,6 +41,7 @@ public final class JournalReplay implements AutoCloseable {
   private final ReplicatedState state;
 
   private final RecordPlayer player = new RecordPlayer();
+  private final SessionChanges changes;
   private final ReplayPacer pacer;
   private final Long2ObjectHashMap<Path> snapshots = new Long2ObjectHashMap<>();
   private final ReplayStart start;
@@ -63,6 +65,7 @@ public final class JournalReplay implements AutoCloseable {
     this.scan = scan;
     state = new ReplicatedState(context.service, new Answers(), context.sessionWindow);
     state.skipping(scan::skips);
+    changes = new SessionChanges(state, change -> listener().onSession(change));
     new SnapshotStore(context.directory)
         .list()
         .forEach(it -> snapshots.put(it.sequence(), it.path()));
@@ -141,6 +144,7 @@ public final class JournalReplay implements AutoCloseable {
   private void apply(RecordFields next) {
     record = next;
     player.at(next);
+    changes.before(next);
     long ignored = state.ignored();
     SnapshotFile replacement = snapshotInsteadOfRecord();
     isSkipping = replacement != null || scan.skips().contains(next.epoch(), next.sequence());
@@ -273,6 +277,14 @@ public final class JournalReplay implements AutoCloseable {
     return session == null ? senderOf(sessionId) != null : !hasForgottenName(session);
   }
 
+  /**
+   * Explains why an operation of a session was not applied. Call this from {@link
+   * ReplayListener#onIgnored}. The wording may change between releases.
+   */
+  public String whyIgnored(long sessionId) {
+    return changes.whyIgnored(sessionId);
+  }
+
   /** Returns whether a session name has been opened, and not released since. */
   public boolean hasName(String name) {
     return state.generationOf(name) != 0;
@@ -369,7 +381,23 @@ public final class JournalReplay implements AutoCloseable {
     }
 
     @Override
+    public void onNameReply(Session session, long at, NameReply reply) {
+      changes.onNameReply(session, reply);
+    }
+
+    @Override
+    public void onNameLost(Session session) {
+      changes.onNameLost(session);
+    }
+
+    @Override
+    public void onClosedByService(Session session) {
+      changes.onClosedByService(session);
+    }
+
+    @Override
     public void onClosed(Session session) {
+      changes.onClosed(session);
       closed.remove(session.id());
       if (!hasForgottenName(session)) {
         closed.put(session.id(), new Sender(session.name(), session.clientKey()));

@@ -52,6 +52,9 @@ public interface ReplayListener {
    */
   default void onOutput(ReplayOutput output) {}
 
+  /** Called once for each login of a named session, for each refused login, and for its end. */
+  default void onSession(ReplaySession change) {}
+
   /**
    * Called for the first record after a forced promotion. Operations that were answered since the
    * preceding record may be missing from the journal.

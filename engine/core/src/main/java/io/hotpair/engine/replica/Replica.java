@@ -284,6 +284,10 @@ public final class Replica implements AutoCloseable {
     stopServing();
   }
 
+  boolean hasTimerDueAt(long timeNs) {
+    return node.replicated().timers().hasDue(timeNs);
+  }
+
   void watchReads(Consumer<String> listener) {
     node.replicated().watchReads(listener);
   }

@@ -59,6 +59,14 @@ public final class TestReplica implements AutoCloseable {
     replica.watchReads(listener);
   }
 
+  /**
+   * Returns whether the service has a pending timer whose deadline is not after the given time. The
+   * replica must not be paused, and needs {@code hotpair.threads = shared}.
+   */
+  public boolean hasTimerDueAt(long timeNs) {
+    return host.process().call(() -> replica.hasTimerDueAt(timeNs));
+  }
+
   /** Returns the replica's active notices. */
   public List<Notice> notices() {
     return context.eventLog.notices().current();

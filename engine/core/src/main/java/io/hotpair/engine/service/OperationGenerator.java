@@ -23,8 +23,20 @@ public interface OperationGenerator {
   int next(RandomGenerator random, MutableDirectBuffer operation);
 
   /**
-   * Returns the sender of the operation that {@link #next} has just generated. The tools keep the
-   * order of the operations, also across senders.
+   * Generates a query, or declines to. The tools call this method once after each {@link #next}.
+   * The default implementation generates no queries.
+   *
+   * @param random the only source of randomness to use, so that a run can be reproduced.
+   * @param query an expandable buffer. Write the query at index 0.
+   * @return the length of the query in bytes, or 0 for no query.
+   */
+  default int nextQuery(RandomGenerator random, MutableDirectBuffer query) {
+    return 0;
+  }
+
+  /**
+   * Returns the sender of the operation or query that was generated last. The tools keep the order
+   * of each sender's operations.
    *
    * @return the default is {@link Sender#ANONYMOUS}.
    */

@@ -19,9 +19,7 @@ public final class ExchangeOrders implements OperationGenerator {
   private static final int SYMBOLS = 2;
   private static final int ORDERS_PER_TRADER = 32;
 
-  /**
-   * A load waits for its answers whenever the sender changes, so short turns would slow it down.
-   */
+  /** A node's warm-up waits for its answers whenever the sender changes, so turns are long. */
   private static final int MEAN_TURN = 32;
 
   private final OrderCommands commands = new OrderCommands();
@@ -52,6 +50,13 @@ public final class ExchangeOrders implements OperationGenerator {
       case 2 -> commands.queryTop(operation, 0, random.nextInt(SYMBOLS));
       default -> trade(random, operation);
     };
+  }
+
+  @Override
+  public int nextQuery(RandomGenerator random, MutableDirectBuffer query) {
+    return random.nextInt(20) == 0
+        ? commands.queryDepth(query, 0, random.nextInt(SYMBOLS), Side.BUY, 0)
+        : 0;
   }
 
   private int trade(RandomGenerator random, MutableDirectBuffer operation) {

@@ -2,6 +2,7 @@ package io.hotpair.engine.flow;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Factory methods for {@link OperationSource}. */
@@ -81,6 +82,21 @@ public final class FlowSources {
    */
   public static OperationSource owned(OperationSource orders, int owners) {
     return new OwnedOrders(orders, owners);
+  }
+
+  /** Wraps a source, and sets {@link OperationSource#isOrderStrict}. */
+  public static OperationSource ordered(OperationSource operations, boolean isStrict) {
+    return new SourceFilter(operations) {
+      @Override
+      public int next(MutableDirectBuffer into, int offset) {
+        return source.next(into, offset);
+      }
+
+      @Override
+      public boolean isOrderStrict() {
+        return isStrict;
+      }
+    };
   }
 
   /**

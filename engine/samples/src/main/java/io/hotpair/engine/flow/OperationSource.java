@@ -34,6 +34,16 @@ public interface OperationSource extends AutoCloseable {
     return List.of();
   }
 
+  /** Returns the queries that precede the operation that {@link #next} has just written. */
+  default List<Query> queries() {
+    return List.of();
+  }
+
+  /** Returns whether an operation must wait for the answers to other senders' operations. */
+  default boolean isOrderStrict() {
+    return false;
+  }
+
   /** Returns the maximum length of this source's operations, in bytes. */
   default int longest() {
     return MAX_OPERATION_LENGTH;

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Reads recorded operations of any service from a file, and repeats them endlessly. Each operation
  * has a 4-byte big-endian length prefix, as written by {@link java.io.DataOutputStream}. A {@link
- * SenderList#MARKER} changes the sender.
+ * SenderList#MARKER} changes the sender, and a {@link Query#MARKER} makes the next entry a query.
  */
 final class RecordedOperations implements OperationSource {
   /** The maximum operation length. A longer operation would not fit a client's largest window. */
@@ -38,6 +39,7 @@ final class RecordedOperations implements OperationSource {
   private final byte[] senderBytes = new byte[2 * (1 + 0xFF)];
   private final UnsafeBuffer encoded = new UnsafeBuffer(senderBytes);
   private Sender sender = Sender.ANONYMOUS;
+  private List<Query> queries = List.of();
   private DataInputStream input;
 
   /** Reads the entire file once, so that errors are reported before a run starts. */
@@ -86,6 +88,11 @@ final class RecordedOperations implements OperationSource {
           length = input.readInt();
         }
         senders.add(sender);
+        boolean isQuery = length == Query.MARKER;
+        if (isQuery) {
+          offset += Integer.BYTES;
+          length = input.readInt();
+        }
         if (length < 1 || length > MAX_BYTES) {
           throw new FlowException(
               file
@@ -97,7 +104,7 @@ final class RecordedOperations implements OperationSource {
                   + " integer");
         }
         input.skipNBytes(length);
-        longest = Math.max(longest, length);
+        longest = isQuery ? longest : Math.max(longest, length);
         offset += Integer.BYTES + length;
       }
     } catch (IllegalArgumentException e) {
@@ -139,14 +146,10 @@ final class RecordedOperations implements OperationSource {
   @Override
   public int next(MutableDirectBuffer into, int offset) {
     try {
-      if (!hasMore(input)) {
-        input.close();
-        rewind();
-      }
-      int length = input.readInt();
-      if (length == SenderList.MARKER) {
-        readSender(input);
-        length = input.readInt();
+      int length = readLength();
+      queries = length == Query.MARKER ? new ArrayList<>() : List.of();
+      for (; length == Query.MARKER; length = readLength()) {
+        queries.add(new Query(sender, input.readNBytes(input.readInt())));
       }
       input.readFully(operation, 0, length);
       into.putBytes(offset, operation, 0, length);
@@ -154,6 +157,24 @@ final class RecordedOperations implements OperationSource {
     } catch (IOException e) {
       throw unreadable(file, e);
     }
+  }
+
+  private int readLength() throws IOException {
+    if (!hasMore(input)) {
+      input.close();
+      rewind();
+    }
+    int length = input.readInt();
+    if (length != SenderList.MARKER) {
+      return length;
+    }
+    readSender(input);
+    return input.readInt();
+  }
+
+  @Override
+  public List<Query> queries() {
+    return queries;
   }
 
   @Override

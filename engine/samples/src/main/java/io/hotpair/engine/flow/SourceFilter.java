@@ -24,6 +24,16 @@ public abstract class SourceFilter implements OperationSource {
   }
 
   @Override
+  public List<Query> queries() {
+    return source.queries();
+  }
+
+  @Override
+  public boolean isOrderStrict() {
+    return source.isOrderStrict();
+  }
+
+  @Override
   public int longest() {
     return source.longest();
   }

@@ -24,7 +24,7 @@ final class CommandGroups {
           new Group(
               "Recover",
               List.of("promote", "accept", "restore", "resume", "skip", "rules", "wire")),
-          new Group("Test a service", List.of("check", "shadow", "load")),
+          new Group("Test a service", List.of("dev", "check", "shadow", "load")),
           new Group(
               "Test and plan for failures",
               List.of("drill", "matrix", "soak", "simulate", "plan")));

@@ -3,6 +3,7 @@ package io.hotpair.engine.cli;
 import io.hotpair.engine.command.BuildVersion;
 import io.hotpair.engine.command.OneLineErrors;
 import io.hotpair.engine.lab.commands.CheckCommand;
+import io.hotpair.engine.lab.commands.DevCommand;
 import io.hotpair.engine.lab.commands.DrillCommand;
 import io.hotpair.engine.lab.commands.LoadCommand;
 import io.hotpair.engine.lab.commands.MatrixCommand;
@@ -44,6 +45,12 @@ import picocli.CommandLine.Command;
 /** The entry point of the {@code hotpair} command. */
 @Command(
     name = "hotpair",
+    header = {
+      "Where to start:",
+      "  hotpair drill    Watch a failover under load, and verify every answer.",
+      "  hotpair dev      Run your own service on a local cluster (docs/tutorial.md).",
+      ""
+    },
     description =
         "Runs a deterministic service as a replicated state machine, with a hot standby and"
             + " automatic failover.",
@@ -53,6 +60,7 @@ import picocli.CommandLine.Command;
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       DrillCommand.class,
+      DevCommand.class,
       CheckCommand.class,
       MatrixCommand.class,
       SoakCommand.class,

@@ -11,6 +11,8 @@ import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.journal.JournalException;
 import io.hotpair.transport.TransportException;
+import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine;
 
 /**
@@ -26,8 +28,28 @@ public final class OneLineErrors {
   /** Reports an invalid option, and returns the exit code. */
   public static int onWrongParameter(CommandLine.ParameterException error, String[] arguments) {
     CommandLine command = error.getCommandLine();
-    print(command, line(error) + "; see '" + command.getCommandSpec().qualifiedName() + " --help'");
+    String problem = unknownCommand(error).orElseGet(() -> line(error));
+    print(command, problem + "; see '" + command.getCommandSpec().qualifiedName() + " --help'");
     return CommandLine.ExitCode.USAGE;
+  }
+
+  /** Describes a mistyped command, with the command that it resembles most. */
+  private static Optional<String> unknownCommand(CommandLine.ParameterException error) {
+    Set<String> names = error.getCommandLine().getSubcommands().keySet();
+    if (!(error instanceof CommandLine.UnmatchedArgumentException unmatched)
+        || names.isEmpty()
+        || unmatched.getUnmatched().isEmpty()
+        || unmatched.getUnmatched().get(0).startsWith("-")) {
+      return Optional.empty();
+    }
+    String typed = unmatched.getUnmatched().get(0);
+    return Optional.of(
+        "there is no command '"
+            + typed
+            + "'"
+            + Spelling.nearest(typed, names)
+                .map(name -> " (did you mean '" + name + "'?)")
+                .orElse(""));
   }
 
   /** Reports an exception from a command, and returns the exit code. */

@@ -1,5 +1,6 @@
 package io.hotpair.engine.process;
 
+import io.hotpair.engine.flow.Query;
 import io.hotpair.engine.flow.SenderList;
 import io.hotpair.engine.service.Sender;
 import java.io.BufferedOutputStream;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Writes length-prefixed frames to a file. This format is used for {@code --operations} files and
@@ -24,6 +26,26 @@ public final class FrameWriter implements AutoCloseable {
 
   /** Writes an operation, after its sender if that has changed. */
   public void write(Sender from, DirectBuffer buffer, int offset, int length) throws IOException {
+    changeSender(from);
+    write(buffer, offset, length);
+  }
+
+  public void write(List<Query> queries) throws IOException {
+    for (Query query : queries) {
+      changeSender(query.sender());
+      out.writeInt(Query.MARKER);
+      write(new UnsafeBuffer(query.bytes()), 0, query.bytes().length);
+    }
+  }
+
+  public void write(DirectBuffer buffer, int offset, int length) throws IOException {
+    byte[] bytes = new byte[length];
+    buffer.getBytes(offset, bytes);
+    out.writeInt(length);
+    out.write(bytes);
+  }
+
+  private void changeSender(Sender from) throws IOException {
     if (!from.equals(sender)) {
       sender = from;
       out.writeInt(SenderList.MARKER);
@@ -32,14 +54,6 @@ public final class FrameWriter implements AutoCloseable {
         out.writeBytes(text);
       }
     }
-    write(buffer, offset, length);
-  }
-
-  public void write(DirectBuffer buffer, int offset, int length) throws IOException {
-    byte[] bytes = new byte[length];
-    buffer.getBytes(offset, bytes);
-    out.writeInt(length);
-    out.write(bytes);
   }
 
   @Override

@@ -1,10 +1,12 @@
 package io.hotpair.engine.process;
 
+import io.hotpair.engine.flow.Query;
 import io.hotpair.engine.kernel.state.BytesOperation;
 import io.hotpair.engine.kernel.state.CloseRecord;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.ServiceBuffer;
 import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.engine.service.CloseReason;
 import io.hotpair.engine.service.Sender;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -38,6 +41,9 @@ public final class SenderSessions {
     void apply(String what, RecordKind kind, BytesOperation record);
   }
 
+  /** The mistake of a query that has an effect. */
+  public static final String CHANGING_QUERY = "changes its state, a timer or an output in onQuery";
+
   /** The client of a session that has replaced another, until a client uses the session. */
   private static final long NO_CLIENT = 0;
 
@@ -52,6 +58,7 @@ public final class SenderSessions {
   private final ReplicatedState state;
   private final Sequencer sequencer;
   private final Map<Key, Opened> sessions = new LinkedHashMap<>();
+  private final ServiceBuffer queryAnswer = ServiceBuffer.forAnswers(error -> {});
   private long lastId;
 
   public SenderSessions(ReplicatedState state, Sequencer sequencer) {
@@ -77,6 +84,15 @@ public final class SenderSessions {
 
   /** Returns a warning if the result of {@link #of} cannot carry a given sender's operation. */
   public static Optional<String> lockOutWarning(Sender sender, Session session) {
+    if (!session.isClosedByService()
+        && !session.name().equals(sender.name())
+        && !sender.name().isEmpty()
+        && !session.isLink()) {
+      return Optional.of(
+          "WARNING: THE LOGIN OF "
+              + sender
+              + " WAS REFUSED, so its operations were anonymous. Name the client key that has this name in the snapshot.");
+    }
     return session.isClosedByService() && !sender.equals(Sender.ANONYMOUS)
         ? Optional.of(
             "WARNING: OPERATIONS WERE NOT APPLIED. The service closed the session of "
@@ -86,7 +102,10 @@ public final class SenderSessions {
   }
 
   private Session logIn(Sender sender, long client) {
-    long id = ++lastId;
+    do {
+      lastId++; // the state may come from a cluster's snapshot
+    } while (state.session(lastId) != null || state.closedSessions().contains(lastId));
+    long id = lastId;
     sessions.put(Key.of(sender, client), new Opened(id, sender, client));
     // A node appends the name of a client's key to the response channel.
     open("session " + id, id, sender.clientKey().isEmpty() ? "" : "|alias=" + sender.clientKey());
@@ -97,6 +116,37 @@ public final class SenderSessions {
       apply("the login of " + sender, RecordKind.SESSION_NAME, id, request, request.capacity());
     }
     return state.session(id);
+  }
+
+  /**
+   * Runs a query as a node would.
+   *
+   * @param onMistake receives a phrase that continues "the service".
+   * @return a warning if the service has thrown.
+   */
+  public Optional<String> query(Session session, Query query, Consumer<String> onMistake) {
+    if (session.isClosedByService()) {
+      return Optional.empty();
+    }
+    long digest = state.digest();
+    int timers = state.timers().size();
+    Optional<String> warning = Optional.empty();
+    try {
+      state.onQuery(
+          session.id(), new UnsafeBuffer(query.bytes()), 0, query.bytes().length, queryAnswer);
+    } catch (UnsupportedOperationException e) {
+      // This is how a service refuses a query.
+    } catch (RuntimeException e) {
+      warning =
+          Optional.of(
+              "WARNING: onQuery threw "
+                  + e
+                  + ". A node would refuse that query, and raise a notice.");
+    }
+    if (state.digest() != digest || state.timers().size() != timers) {
+      onMistake.accept(CHANGING_QUERY);
+    }
+    return warning;
   }
 
   /** Returns a link's session, which never ends. */

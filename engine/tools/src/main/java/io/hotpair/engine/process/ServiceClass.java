@@ -143,6 +143,10 @@ final class ServiceClass {
     return "the class cannot be loaded (" + error + "); " + remedy;
   }
 
+  Class<?> type() {
+    return constructor.getDeclaringClass();
+  }
+
   /** Returns the jar or directory from which the class was loaded. */
   String origin() {
     return constructor

@@ -9,6 +9,7 @@ import io.hotpair.engine.config.WarmUpMode;
 import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.flow.SentOperation;
 import io.hotpair.engine.internal.text.ServiceCodec;
 import io.hotpair.engine.kv.KeyValueCodec;
 import io.hotpair.engine.kv.KeyValueService;
@@ -23,11 +24,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.function.Supplier;
-import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A service that the commands can run. It is either a built-in service or a user's class. */
@@ -152,6 +150,11 @@ public final class ServiceKind {
     return name;
   }
 
+  /** Returns the service's class, without creating an instance of a user's service. */
+  public Class<?> serviceClass() {
+    return type == null ? newService().getClass() : type.type();
+  }
+
   /** Creates a service instance with empty state. */
   public ReplicatedService newService() {
     return services.get();
@@ -216,19 +219,15 @@ public final class ServiceKind {
    * exits.
    */
   private static Path generate(OperationGenerator generator) {
-    SplittableRandom random = new SplittableRandom(1);
-    ExpandableArrayBuffer operation = new ExpandableArrayBuffer();
+    Supplier<SentOperation> operations = SentOperation.from(generator);
     try {
       Path file = Files.createTempFile("hotpair-", ".operations");
       file.toFile().deleteOnExit();
       try (FrameWriter out = new FrameWriter(Files.newOutputStream(file))) {
         for (int i = 0; i < GENERATED; i++) {
-          int length = generator.next(random, operation);
-          out.write(
-              Objects.requireNonNull(generator.sender(), "the generator's sender() returned null"),
-              operation,
-              0,
-              length);
+          SentOperation next = operations.get();
+          out.write(next.queries());
+          out.write(next.sender(), new UnsafeBuffer(next.bytes()), 0, next.bytes().length);
         }
       }
       return file;

@@ -1,5 +1,7 @@
 package io.hotpair.engine.process;
 
+import io.hotpair.engine.flow.Query;
+import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.BytesOperation;
@@ -12,6 +14,7 @@ import io.hotpair.engine.service.Sender;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.journal.sbe.RecordKind;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
@@ -45,6 +48,8 @@ public final class ServiceRun {
   private final String link;
   private final Caller caller;
   private String warning = "";
+  private Consumer<String> onMistake = mistake -> {};
+  private boolean areQueriesEnabled;
   private final BytesOperation operation = new BytesOperation();
   private final LongArrayList due = new LongArrayList();
   private long number;
@@ -83,11 +88,24 @@ public final class ServiceRun {
   public void onMistake(Consumer<String> listener) {
     state.watchReads(listener);
     state.onInvalidLength(listener);
+    onMistake = listener;
+  }
+
+  /** Makes the queries reach the service. Without this, they only open their senders' sessions. */
+  public void enableQueries() {
+    areQueriesEnabled = true;
+  }
+
+  /** Continues a cluster's state and time. Call this before {@link #begin}. */
+  public void startFrom(SnapshotFile snapshot) {
+    snapshot.restore(state);
+    sequence = snapshot.sequence();
+    nowNs = snapshot.header().timestampNs();
   }
 
   /** Activates a service version, and opens the initial sessions. */
   public void begin(int version) {
-    switchTo(version);
+    switchTo(Math.max(version, state.rules().service()));
     if (link.isEmpty()) {
       for (int client = 1; client <= SESSIONS; client++) {
         sessions.of(Sender.ANONYMOUS, client);
@@ -104,7 +122,7 @@ public final class ServiceRun {
         () -> state.onRules(new RuleVersions(ReplicatedState.RULES, version)));
   }
 
-  /** Returns a warning about operations that never reached the service, or an empty string. */
+  /** Returns a warning about lost operations or failed queries, or an empty string. */
   public String warning() {
     return warning;
   }
@@ -120,10 +138,11 @@ public final class ServiceRun {
   }
 
   /**
-   * Fires the timers that are due, then applies the next operation. The buffer must have {@link
-   * #TRAILER_LENGTH} spare bytes after the operation.
+   * Fires the timers that are due, runs the queries, and applies the next operation. The buffer
+   * must have {@link #TRAILER_LENGTH} spare bytes after the operation.
    */
-  public void apply(Sender sender, DirectBuffer buffer, int offset, int length) {
+  public void apply(
+      List<Query> queries, Sender sender, DirectBuffer buffer, int offset, int length) {
     nowNs += STEP_NS;
     fireTimers();
     long oldest = 1 + number / SESSION_OPERATIONS;
@@ -131,12 +150,23 @@ public final class ServiceRun {
       sessions.disconnect(oldest - 1, CloseReason.CLIENT);
       sessions.of(Sender.ANONYMOUS, oldest - 1 + SESSIONS);
     }
-    Session session =
-        link.isEmpty() ? sessions.of(sender, oldest + number % SESSIONS) : sessions.ofLink(link);
+    long client = oldest + number % SESSIONS;
+    List<Session> askers =
+        queries.stream().map(query -> sessions.of(query.sender(), client)).toList();
+    Session session = link.isEmpty() ? sessions.of(sender, client) : sessions.ofLink(link);
     warning = SenderSessions.lockOutWarning(sender, session).orElse(warning);
     number++;
     operation.wrap(buffer, offset, length).by(session.id(), session.lastClientSequence() + 1);
-    applyRecord(OPERATION, RecordKind.OPERATION, operation);
+    operation.at(++sequence, nowNs);
+    // In one call, so that a run with queries has the same calls as a run without.
+    caller.call(
+        OPERATION,
+        () -> {
+          for (int i = 0; areQueriesEnabled && i < queries.size(); i++) {
+            warning = sessions.query(askers.get(i), queries.get(i), onMistake).orElse(warning);
+          }
+          state.apply(RecordKind.OPERATION, 1, operation);
+        });
   }
 
   private void fireTimers() {

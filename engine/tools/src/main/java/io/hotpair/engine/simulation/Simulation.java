@@ -1,5 +1,6 @@
 package io.hotpair.engine.simulation;
 
+import io.hotpair.engine.flow.SentOperation;
 import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
 import io.hotpair.engine.lab.simulator.MinimizedRun;
 import io.hotpair.engine.lab.simulator.SeedRange;
@@ -10,11 +11,9 @@ import io.hotpair.engine.lab.simulator.service.UserOperations;
 import io.hotpair.engine.lab.simulator.service.UserService;
 import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.function.Supplier;
-import org.agrona.ExpandableArrayBuffer;
+import java.util.stream.Stream;
 
 /**
  * Tests a service under simulated faults: crashes, power failures, lost and delayed messages,
@@ -30,7 +29,7 @@ public final class Simulation {
   private static final int USUAL_SEEDS = 1_000;
 
   private final Supplier<ReplicatedService> services;
-  private List<UserOperations.Sent> operations = UserOperations.anonymous(List.of(new byte[0]));
+  private List<SentOperation> operations = UserOperations.anonymous(List.of(new byte[0]));
   private long from = 1;
   private long seeds = USUAL_SEEDS;
   private int nodes = 2;
@@ -63,20 +62,14 @@ public final class Simulation {
   }
 
   /**
-   * Takes the operations and their senders from a generator. Every run receives the same
-   * operations.
+   * Takes the operations, the queries and their senders from a generator. Every run receives the
+   * same operations.
    *
    * @param generator is called 10,000 times before this method returns.
    */
   public Simulation generator(OperationGenerator generator) {
-    SplittableRandom random = new SplittableRandom(1);
-    ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-    operations = new ArrayList<>();
-    while (operations.size() < UserOperations.MAX_COUNT) {
-      byte[] bytes = new byte[generator.next(random, buffer)];
-      buffer.getBytes(0, bytes);
-      operations.add(new UserOperations.Sent(generator.sender(), bytes));
-    }
+    operations =
+        Stream.generate(SentOperation.from(generator)).limit(UserOperations.MAX_COUNT).toList();
     return this;
   }
 
@@ -104,7 +97,8 @@ public final class Simulation {
 
   /**
    * Runs the seeds in order, and stops at the first run that violates an invariant. Logs a warning
-   * with {@link System.Logger} if no operation has changed the state.
+   * with {@link System.Logger} if no operation has changed the state, or a callback was never
+   * reached.
    *
    * @throws AssertionError if an invariant is violated. The message contains the seed, the
    *     invariant, the minimized faults and operations, and the last events.

@@ -18,6 +18,8 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Every invalid input must produce a one-line error that names the problem, and a nonzero exit
@@ -204,5 +206,17 @@ class BadInputTest {
             .clusterName("hotpair")
             .nodeId(nodeId)
             .minFreeBytes(0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "dril, drill",
+    "ndoe, node",
+    "STATUS, status",
+    "sim, simulate",
+    "journal audti, audit"
+  })
+  void shouldSuggestACommandForAMistypedOne(String typed, String meant) {
+    CommandRun.assertRefused(2, CommandRun.of(typed.split(" ")), "did you mean '" + meant + "'?");
   }
 }

@@ -1,33 +1,89 @@
 package io.hotpair.engine.cli;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.text.JsonReader;
+import io.hotpair.engine.service.Operation;
+import io.hotpair.testing.EmptySnapshots;
 import io.hotpair.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
+import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs short drills with real processes, each in a different mode. No kill may lose anything. */
 class DrillIT {
+  private static final List<String> STEPS =
+      List.of("started", "loaded", "killed", "resumed", "restarted", "rejoined", "verified");
+
   @TempDir private Path directory;
+  private String out;
 
   @Test
   @Tag("quick")
   void shouldLoseNothingWhenThePrimaryIsKilled() throws IOException {
     Map<String, Object> verdict = drill("--kill", "primary", "--set", "hotpair.warm.up=failover");
+    assertEquals(
+        STEPS,
+        Pattern.compile("(?m)^ *[0-9.]+ s  (?!unplanned)(\\w+)")
+            .matcher(out)
+            .results()
+            .map(it -> it.group(1))
+            .sorted(Comparator.comparing(STEPS::indexOf))
+            .toList(),
+        out);
+    assertTrue(out.contains("\nfailover time: ") && out.contains(" from its snapshot"), out);
     assertEquals(1, failovers(verdict).size());
     assertEquals("primary", failovers(verdict).get(0).get("role"));
     assertTrue(((List<?>) verdict.get("epochs")).size() >= 2, verdict.toString());
+  }
+
+  @Test
+  void shouldMentionAFailoverThatItDidNotCause() throws IOException {
+    Path file = directory.resolve("operations");
+    Files.write(file, new byte[] {0, 0, 0, 1, 'x'});
+    CommandRun run =
+        CommandRun.of(
+            "drill",
+            "--kill=none",
+            "--verbose",
+            "--service=" + StallsOnce.class.getName(),
+            "--operations=" + file,
+            "--rate=500",
+            "--count=2000",
+            "--dir=" + directory.resolve("drill"));
+    assertEquals(0, run.exitCode(), run.out() + run.err());
+    assertContains(
+        run.out(),
+        "which no kill or fault caused",
+        "unplanned failovers and removals: ",
+        " granted ");
+  }
+
+  /** Stalls node 0 at record 500, as a busy machine would. */
+  static final class StallsOnce implements EmptySnapshots {
+    @Override
+    public int onOperation(Operation operation, MutableDirectBuffer answer) {
+      String command = System.getProperty("sun.java.command");
+      if (operation.sequence() == 500 && command.contains("node-0.properties")) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(600));
+      }
+      return 0;
+    }
   }
 
   @Test
@@ -168,6 +224,7 @@ class DrillIT {
     arguments.addAll(List.of("--rate", "5000", "--count", "10000", "--restart-after", "100"));
     arguments.addAll(List.of(options));
     CommandRun run = CommandRun.of(arguments.toArray(String[]::new));
+    out = run.out();
     assertEquals(0, run.exitCode(), run.out() + run.err());
     Map<String, Object> verdict = JsonReader.object(Files.readString(json).strip());
     assertEquals(true, verdict.get("ok"));

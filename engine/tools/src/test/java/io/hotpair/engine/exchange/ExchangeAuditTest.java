@@ -2,6 +2,7 @@ package io.hotpair.engine.exchange;
 
 import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.hotpair.engine.backup.Backup;
 import io.hotpair.engine.backup.BackupContext;
@@ -10,6 +11,7 @@ import io.hotpair.engine.client.AsyncClient;
 import io.hotpair.engine.client.AsyncClientContext;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.storage.DigestFile;
 import io.hotpair.kit.TestPair;
 import io.hotpair.testing.Await;
 import io.hotpair.testing.TestTimeouts;
@@ -51,13 +53,16 @@ class ExchangeAuditTest {
       Await.COMMANDS.state(() -> audit(node, EXCHANGE), run -> run.out().contains("owner 1 #2"));
       String until = "--until=" + Instant.now();
       Await.COMMANDS.state(() -> audit(node, EXCHANGE, until), run -> run.exitCode() == 0);
+      assertFalse(DigestFile.read(node).isEmpty());
       CommandRun quiet = audit(node, EXCHANGE, until);
       List<String> rows = quiet.out().lines().toList();
-      assertEquals(5, rows.size(), quiet.out());
-      assertContains(rows.get(0), "OPERATION", "\"id\":1000000000");
-      assertContains(rows.get(1), "ANSWER", "ACCEPTED");
-      assertContains(rows.get(2), "OUTPUT owner 1 #1", "\"quantity\":4");
-      assertContains(rows.get(3), "OUTPUT owner 1 #2", "CANCEL");
+      assertEquals(7, rows.size(), quiet.out());
+      assertContains(rows.get(0), "LOGIN");
+      assertContains(rows.get(1), "OPERATION", "\"id\":1000000000");
+      assertContains(rows.get(2), "ANSWER", "ACCEPTED");
+      assertContains(rows.get(3), "OUTPUT owner 1 #1", "\"quantity\":4");
+      assertContains(rows.get(4), "CLOSE", "CLIENT");
+      assertContains(rows.get(5), "OUTPUT owner 1 #2", "CANCEL");
 
       AtomicBoolean isBusy = new AtomicBoolean(true);
       CompletableFuture<Void> load =
@@ -71,7 +76,7 @@ class ExchangeAuditTest {
       isBusy.set(false);
       load.join();
       assertEquals(0, busy.exitCode(), busy.out());
-      assertEquals(rows.subList(0, 4), busy.out().lines().limit(4).toList());
+      assertEquals(rows.subList(0, 6), busy.out().lines().limit(6).toList());
 
       Settings settings = pair.settings().with(Setting.DIR, node).with(Setting.NODE_ID, 0);
       try (Backup backup = Backup.open(new BackupContext().settings(settings).to(copy))) {

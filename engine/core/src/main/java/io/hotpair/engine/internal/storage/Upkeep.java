@@ -22,8 +22,8 @@ import java.util.Map;
 
 /**
  * Periodic maintenance that must run every 100 ms, even during a snapshot that takes minutes. It
- * checks the free disk space, preallocates the journal's next segment, and serves operator
- * requests.
+ * checks the free disk space, preallocates the journal's next segment, stores digests, and serves
+ * operator requests.
  */
 public final class Upkeep {
   private static final String NOTICE = "disk";
@@ -33,6 +33,7 @@ public final class Upkeep {
 
   private final long lowBytes;
   private final RulesRequests rulesRequests;
+  private final DigestFile digests;
   private final SegmentedJournal journal;
   private final NodeSnapshots snapshots;
   private final Node node;
@@ -47,6 +48,7 @@ public final class Upkeep {
     Path directory = settings.directory;
     lowBytes = settings.snapshots.diskLowBytes();
     rulesRequests = new RulesRequests(directory);
+    digests = new DigestFile(directory);
     journal = files.journal();
     this.node = node;
     this.log = log;
@@ -79,6 +81,7 @@ public final class Upkeep {
     }
     health.maintain(journal, StorageHealth.Task.JOURNAL_PREALLOCATION);
     rulesRequests.serve(this::raiseRules, log);
+    digests.onDuty(node.digests(), System.nanoTime());
     return 0;
   }
 

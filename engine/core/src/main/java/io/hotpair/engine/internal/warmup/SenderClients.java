@@ -16,15 +16,17 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 import org.agrona.ExpandableRingBuffer;
+import org.agrona.collections.LongArrayQueue;
 import org.agrona.collections.MutableLong;
 
 /**
  * Sends a series of test operations, each in its sender's session, for the warm-up and the tools.
  * Operations are numbered from 1 across all senders. Not thread-safe.
  *
- * <p>A cluster keeps the order only within a session. An operation therefore waits until all
- * operations of other senders are answered. If the service closes a session, the sender opens
- * another one, and repeats the operations that were not applied.
+ * <p>A cluster keeps the order only within a session. In strict order, an operation therefore waits
+ * until all operations of other senders are answered. Otherwise only a session's first operation is
+ * ordered like that, because earlier operations may set its sender up. If the service closes a
+ * session, the sender opens another one, and repeats the operations that were not applied.
  */
 public final class SenderClients implements AutoCloseable {
   /** How many sessions in a row the service may close without answering a waiting operation. */
@@ -35,31 +37,30 @@ public final class SenderClients implements AutoCloseable {
     /** Reports the session of an operation, and again if another session repeats the operation. */
     default void onSent(long number, long sessionId, long clientSequence) {}
 
+    /** Reports an answer. Unless the order is strict, it may overtake those to other senders. */
     default void onAnswer(long number, int nodeId, DirectBuffer buffer, int offset, int length) {}
+
+    default void onQueryResponse(boolean isRefused) {}
   }
 
   private final Settings settings;
+  private final boolean isOrderStrict;
   private final Listener listener;
   private final ErrorHandler errorHandler;
   private final Map<String, ClientDriver> driversByKey = new HashMap<>();
   private final Map<Sender, Connection> bySender = new HashMap<>();
   private final List<Connection> connections = new ArrayList<>();
 
-  /**
-   * Copies of the unanswered operations. They are all from {@link #current}, whose window bounds
-   * them.
-   */
-  private final ExpandableRingBuffer unanswered =
-      new ExpandableRingBuffer(0, ExpandableRingBuffer.MAX_CAPACITY, false);
+  /** The connections that have unanswered operations. */
+  private final List<Connection> waiting = new ArrayList<>();
 
-  private Connection current;
   private long accepted;
-  private long sent;
-  private long answered;
   private int turn;
 
-  public SenderClients(Settings settings, Listener listener, ErrorHandler errorHandler) {
+  public SenderClients(
+      Settings settings, boolean isOrderStrict, Listener listener, ErrorHandler errorHandler) {
     this.settings = settings;
+    this.isOrderStrict = isOrderStrict;
     this.listener = listener;
     this.errorHandler = errorHandler;
   }
@@ -90,34 +91,41 @@ public final class SenderClients implements AutoCloseable {
    */
   public long offer(Sender sender, DirectBuffer buffer, int offset, int length) {
     Connection next = connectionOf(sender);
-    if (next == current ? sent < accepted : !isAnswered()) {
+    for (int i = 0; i < waiting.size(); i++) {
+      Connection other = waiting.get(i);
+      if (other == next ? next.sent < next.numbers.size() : !mayOverlap(next, other)) {
+        return HotpairClient.BACK_PRESSURED;
+      }
+    }
+    next.reopenIfClosed();
+    if (next.sent < next.numbers.size() || !next.trySend(accepted + 1, buffer, offset, length)) {
       return HotpairClient.BACK_PRESSURED;
     }
-    current = next;
-    current.reopenIfClosed();
-    if (!trySend(buffer, offset, length)) {
-      return HotpairClient.BACK_PRESSURED;
-    }
-    if (!unanswered.append(buffer, offset, length)) {
+    if (!next.unanswered.append(buffer, offset, length)) {
       throw new IllegalStateException("the unanswered operations exceed 1 GiB. Lower the rate");
     }
-    return ++accepted;
+    if (next.numbers.isEmpty()) {
+      waiting.add(next);
+    }
+    next.numbers.addLong(++accepted);
+    return accepted;
   }
 
-  private boolean trySend(DirectBuffer buffer, int offset, int length) {
-    long clientSequence = current.client.offer(buffer, offset, length);
-    if (clientSequence > 0) {
-      listener.onSent(++sent, current.client.sessionId(), clientSequence);
-    }
-    return clientSequence > 0;
+  private boolean mayOverlap(Connection one, Connection other) {
+    return !isOrderStrict && one.isEstablished() && other.isEstablished();
+  }
+
+  /** Sends a query, unless its sender's session is closed or busy. */
+  public void query(Sender sender, DirectBuffer query) {
+    connectionOf(sender).client.query(query, 0, query.capacity());
   }
 
   public boolean isAnswered() {
-    return answered == accepted;
+    return waiting.isEmpty();
   }
 
   /**
-   * Polls the sending client and one other client, and returns the amount of work done.
+   * Polls the waiting clients and one other client, and returns the amount of work done.
    *
    * @throws IllegalStateException if a session is lost, or the service keeps a sender out.
    */
@@ -126,22 +134,21 @@ public final class SenderClients implements AutoCloseable {
       return 0;
     }
     turn = (turn + 1) % connections.size();
-    int work = (current == null ? 0 : current.poll()) + connections.get(turn).poll();
-    if (!isAnswered()) {
-      current.reopenIfClosed();
-      if (sent < accepted) {
-        repeat();
+    int work = connections.get(turn).poll();
+    Connection oldest = null;
+    for (int i = waiting.size() - 1; i >= 0; i--) {
+      Connection each = waiting.get(i);
+      work += each.poll(); // this may remove it from the list
+      if (!each.numbers.isEmpty()
+          && (oldest == null || each.numbers.peekLong() < oldest.numbers.peekLong())) {
+        oldest = each;
       }
     }
+    if (oldest != null) { // an earlier operation may be the one that lets its sender in again
+      oldest.reopenIfClosed();
+      oldest.repeat();
+    }
     return work;
-  }
-
-  private void repeat() {
-    MutableLong number = new MutableLong(answered);
-    unanswered.forEach(
-        (buffer, offset, length, head) ->
-            number.incrementAndGet() <= sent || trySend(buffer, offset, length),
-        Integer.MAX_VALUE);
   }
 
   @Override
@@ -154,7 +161,20 @@ public final class SenderClients implements AutoCloseable {
     private final Sender sender;
     private final Settings own;
     private final ClientDriver driver;
+
+    /**
+     * Copies of the unanswered operations, which the session's window bounds, and their numbers.
+     */
+    private final ExpandableRingBuffer unanswered =
+        new ExpandableRingBuffer(0, ExpandableRingBuffer.MAX_CAPACITY, false);
+
+    private final LongArrayQueue numbers = new LongArrayQueue();
     private HotpairClient client;
+
+    /** How many of the unanswered operations the current session has sent. */
+    private int sent;
+
+    private boolean hasAnswer;
     private int refusals;
 
     /** The name's last answered client sequence, or -1 before its first session. */
@@ -180,6 +200,32 @@ public final class SenderClients implements AutoCloseable {
       return client.poll() + driver.poll() + client.poll();
     }
 
+    boolean isEstablished() {
+      return hasAnswer && !client.isClosedByService();
+    }
+
+    boolean trySend(long number, DirectBuffer buffer, int offset, int length) {
+      long clientSequence = client.offer(buffer, offset, length);
+      if (clientSequence > 0) {
+        sent++;
+        listener.onSent(number, client.sessionId(), clientSequence);
+      }
+      return clientSequence > 0;
+    }
+
+    void repeat() {
+      if (sent < numbers.size()) {
+        LongArrayQueue.LongIterator number = numbers.iterator();
+        MutableLong index = new MutableLong();
+        unanswered.forEach(
+            (buffer, offset, length, head) -> {
+              long next = number.nextValue();
+              return index.getAndIncrement() < sent || trySend(next, buffer, offset, length);
+            },
+            Integer.MAX_VALUE);
+      }
+    }
+
     void reopenIfClosed() {
       if (!client.isClosedByService()) {
         return;
@@ -193,7 +239,8 @@ public final class SenderClients implements AutoCloseable {
       HotpairClient closed = client;
       client = open(); // first, so that the shared streams stay open
       closed.close();
-      sent = answered;
+      sent = 0;
+      hasAnswer = false;
     }
 
     @Override
@@ -205,9 +252,26 @@ public final class SenderClients implements AutoCloseable {
         int offset,
         int length) {
       refusals = 0;
+      hasAnswer = true;
       lastAnswered = clientSequence;
+      sent--;
       unanswered.consume((copy, at, bytes, head) -> true, 1);
-      listener.onAnswer(++answered, nodeId, buffer, offset, length);
+      long number = numbers.pollLong();
+      if (numbers.isEmpty()) {
+        waiting.remove(this);
+      }
+      listener.onAnswer(number, nodeId, buffer, offset, length);
+    }
+
+    @Override
+    public void onQueryAnswer(
+        long query, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
+      listener.onQueryResponse(false);
+    }
+
+    @Override
+    public void onQueryRefused(long query, String reason) {
+      listener.onQueryResponse(true);
     }
 
     @Override

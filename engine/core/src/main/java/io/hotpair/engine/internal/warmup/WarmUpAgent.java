@@ -136,7 +136,9 @@ public final class WarmUpAgent implements Agent {
     if (sharedRole.isStopped()) {
       throw new CancellationException(); // or close() would wait for the whole warm-up
     }
-    pacer.onWork();
+    if (!pauses.isQuiet()) {
+      pacer.onWork();
+    }
   }
 
   @Override

@@ -14,17 +14,32 @@ final class WarmUpPauses {
   /** About ten seconds. The failover code must also get warm under a load that never ends. */
   static final int MAX_PAUSES = 500;
 
+  private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
   private final LongSupplier appended;
   private final NanoClock clock;
   private final RealLoad load;
   private long nextSampleNs;
   private int pauses;
+  private long lastAppended;
+  private long appendedNs;
 
   WarmUpPauses(LongSupplier appended, NanoClock clock) {
     this.appended = appended;
     this.clock = clock;
     load = new RealLoad(appended.getAsLong(), clock.nanoTime());
     nextSampleNs = clock.nanoTime() + SAMPLE_NS;
+    appendedNs = clock.nanoTime();
+  }
+
+  /** Returns whether the node has had no recent record, so that the warm-up delays nobody. */
+  boolean isQuiet() {
+    long last = appended.getAsLong();
+    if (last != lastAppended) {
+      lastAppended = last;
+      appendedNs = clock.nanoTime();
+    }
+    return clock.nanoTime() - appendedNs >= QUIET_NS;
   }
 
   /** Returns whether the caller must pause for {@link #SAMPLE_NS}, and then ask again. */

@@ -84,8 +84,7 @@ public final class TimerTable {
     int count = 0;
     int first = armed.first();
     while (count < limit
-        && first != LongTable.NONE
-        && deadlineOf(first) <= nowNs
+        && isDue(first, nowNs)
         && handler.onDue(pending.key(first), deadlineOf(first))) {
       if (armed.remove(first)) { // the handler may have cancelled the timer
         reported.add(first);
@@ -105,6 +104,15 @@ public final class TimerTable {
       reported.remove(row);
       armed.add(row);
     }
+  }
+
+  /** Returns whether any pending timer has expired at a time, even one that was reported. */
+  public boolean hasDue(long nowNs) {
+    return isDue(armed.first(), nowNs) || isDue(reported.first(), nowNs);
+  }
+
+  private boolean isDue(int row, long nowNs) {
+    return row != LongTable.NONE && deadlineOf(row) <= nowNs;
   }
 
   /** Returns the number of pending timers. */

@@ -1,6 +1,8 @@
 package io.hotpair.engine.internal.warmup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +26,18 @@ class WarmUpPausesTest {
     assertEquals(0, pausesIn(100, 10));
     assertEquals(1, pausesIn(1, 11));
     assertEquals(24, pausesIn(100, 0));
+  }
+
+  @Test
+  void shouldBeQuietOnlyHalfASecondAfterTheLastRecord() {
+    pausesIn(25, 0);
+    assertTrue(pauses.isQuiet());
+    pausesIn(1, 1);
+    assertFalse(pauses.isQuiet());
+    pausesIn(24, 0);
+    assertFalse(pauses.isQuiet());
+    pausesIn(1, 0);
+    assertTrue(pauses.isQuiet());
   }
 
   @Test

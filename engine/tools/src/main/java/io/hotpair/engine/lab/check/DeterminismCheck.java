@@ -3,10 +3,13 @@ package io.hotpair.engine.lab.check;
 import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.lab.harness.ChildProcess;
 import io.hotpair.engine.lab.harness.JavaCommand;
+import io.hotpair.engine.process.CallbackCoverage;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.FrameWriter;
+import io.hotpair.engine.process.SenderSessions;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.process.ServiceRun;
 import io.hotpair.engine.process.StateWatch;
@@ -17,9 +20,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -47,7 +52,11 @@ public final class DeterminismCheck {
   /** The same operations, of which every other one lacks some of its last bytes. */
   private final Path shortOperations;
 
+  private final Optional<SnapshotFile> start;
   private final boolean hasSnapshots;
+  private final CallbackCoverage coverage = new CallbackCoverage();
+  private final Set<String> warnings = new LinkedHashSet<>();
+  private boolean hasQueries;
   private long count;
   private Path first;
   private Trial.Upgrade upgrade = Trial.Upgrade.NONE;
@@ -63,9 +72,11 @@ public final class DeterminismCheck {
   private DeterminismCheck(
       ServiceKind service,
       String classPath,
+      Optional<SnapshotFile> start,
       boolean hasSnapshots,
       PrintWriter out,
       Path directory) {
+    this.start = start;
     this.service = service;
     this.classPath = classPath;
     this.hasSnapshots = hasSnapshots;
@@ -79,6 +90,7 @@ public final class DeterminismCheck {
    * Checks a service with all operations of a source.
    *
    * @param classPath an additional class path that may contain the service class
+   * @param start a cluster's snapshot, which replaces the empty state
    * @param hasSnapshots whether the service's snapshots must also match
    * @return true if all runs agree, and the service stays within its buffers
    */
@@ -86,13 +98,14 @@ public final class DeterminismCheck {
       ServiceKind service,
       String classPath,
       OperationSource source,
+      Optional<SnapshotFile> start,
       boolean hasSnapshots,
       PrintWriter out)
       throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory("hotpair-check");
     try {
       DeterminismCheck check =
-          new DeterminismCheck(service, classPath, hasSnapshots, out, directory);
+          new DeterminismCheck(service, classPath, start, hasSnapshots, out, directory);
       check.write(source);
       return check.run();
     } finally {
@@ -111,6 +124,8 @@ public final class DeterminismCheck {
         if (Thread.interrupted()) {
           throw new InterruptedException();
         }
+        hasQueries |= !source.queries().isEmpty();
+        file.write(source.queries());
         file.write(source.sender(), buffer, 0, length);
         shortFile.write(
             source.sender(),
@@ -123,12 +138,16 @@ public final class DeterminismCheck {
   }
 
   private boolean run() throws IOException, InterruptedException {
-    out.printf(Locale.ROOT, "%s, %,d operations%n", service, count);
+    String from = start.map(it -> ", from the snapshot of record " + it.sequence()).orElse("");
+    out.printf(Locale.ROOT, "%s, %,d operations%s%n", service, count, from);
     out.flush();
     runBaseline(Trial.Upgrade.NONE);
     TrialTrace.Summary summary = TrialTrace.summary(first);
     for (Variation variation : Variation.all(OtherJava.find())) {
       compare(variation);
+    }
+    if (hasQueries) {
+      compare(Variation.QUERIES);
     }
     if (mistakes == 0) {
       tryShortOperations();
@@ -138,20 +157,20 @@ public final class DeterminismCheck {
           "without a digest(), state that no answer, output or snapshot shows is not compared");
     }
     int latest = summary.latestVersion();
-    if (latest > 1) {
+    int oldest = start.map(it -> it.rules().service()).orElse(1);
+    if (latest > oldest) {
       tryUpgrade(latest - 1, latest);
     }
-    if (latest > 2) {
-      tryUpgrade(1, latest); // An upgrade may skip versions.
+    if (latest > oldest + 1) {
+      tryUpgrade(oldest, latest); // An upgrade may skip versions.
     }
+    coverage.include(service.serviceClass()).text().ifPresent(out::println);
     if (different > 0) {
       out.println(different + " of " + tried + " runs differed: two nodes would diverge");
     } else {
       out.println(mistakes == 0 ? "no differences found" : "the service has a mistake");
     }
-    if (!summary.warning().isEmpty()) {
-      out.println(summary.warning());
-    }
+    warnings.stream().filter(text -> !text.isEmpty()).forEach(out::println);
     if (!summary.hasStateChanged()) {
       out.println(StateWatch.WARNING);
     }
@@ -215,6 +234,10 @@ public final class DeterminismCheck {
     } else {
       out.println("  the service " + step.mistake());
     }
+    if (step.mistake().equals(SenderSessions.CHANGING_QUERY)) {
+      out.println("  a query runs on only one node, so it must only read");
+      return;
+    }
     out.println(
         step.mistake().startsWith("returns")
             ? "  return the number of bytes that the answer has, or 0 for an empty answer"
@@ -267,6 +290,8 @@ public final class DeterminismCheck {
     Path trace = trial(variation, operations);
     if (variation.begin() == Trial.Begin.SNAPSHOT && mistakes == 0) {
       reportMistake("the use of snapshot frames", trace);
+    } else if (variation.equals(Variation.QUERIES) && mistakes == 0) {
+      reportMistake("the queries before an operation", trace);
     }
     Optional<Difference> found =
         new Difference.Search(first, trace, hasSnapshots, service.newCodec())
@@ -350,6 +375,11 @@ public final class DeterminismCheck {
     } finally {
       process.kill();
     }
+    if (TrialTrace.isComplete(trace) && !variation.equals(Variation.SHORT)) {
+      TrialTrace.Summary summary = TrialTrace.summary(trace);
+      summary.reached().forEach(coverage::reach);
+      warnings.add(summary.warning());
+    }
     return trace;
   }
 
@@ -372,18 +402,22 @@ public final class DeterminismCheck {
     List<String> jvmOptions = new ArrayList<>(Variation.FIRST.jvmOptions());
     jvmOptions.addAll(CollectionOrder.JVM_OPTIONS);
     jvmOptions.addAll(variation.jvmOptions());
-    return JavaCommand.of(
-        variation.javaHome(),
-        jvmOptions,
-        "trial",
-        "--service=" + service.name(),
-        "--jar=" + classPath,
-        "--operations=" + file,
-        "--count=" + count,
-        "--snapshot=" + snapshot,
-        "--begin=" + variation.begin(),
-        "--from-version=" + upgrade.from(),
-        "--switch-before-snapshot=" + upgrade.isBeforeSnapshot(),
-        "--trace=" + trace);
+    List<String> command =
+        new ArrayList<>(
+            JavaCommand.of(
+                variation.javaHome(),
+                jvmOptions,
+                "trial",
+                "--service=" + service.name(),
+                "--jar=" + classPath,
+                "--operations=" + file,
+                "--count=" + count,
+                "--snapshot=" + snapshot,
+                "--begin=" + variation.begin(),
+                "--from-version=" + upgrade.from(),
+                "--switch-before-snapshot=" + upgrade.isBeforeSnapshot(),
+                "--trace=" + trace));
+    start.ifPresent(it -> command.add("--start=" + it.path()));
+    return command;
   }
 }

@@ -3,6 +3,8 @@ package io.hotpair.engine.lab.check;
 import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.internal.snapshot.Pacer;
+import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.process.ServiceRun;
 import java.io.DataInputStream;
@@ -18,9 +20,16 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * @param operations a file of length-prefixed operations
  * @param count the number of operations to apply
+ * @param start a cluster's snapshot, which replaces the empty state
  * @param snapshot the snapshot file that the run writes or starts from
  */
-public record Trial(ServiceKind kind, Path operations, long count, Path snapshot, Upgrade upgrade) {
+public record Trial(
+    ServiceKind kind,
+    Path operations,
+    long count,
+    Optional<Path> start,
+    Path snapshot,
+    Upgrade upgrade) {
   /**
    * A switch to the latest service version, halfway through the run.
    *
@@ -41,6 +50,8 @@ public record Trial(ServiceKind kind, Path operations, long count, Path snapshot
      * process.
      */
     SECOND_INSTANCE,
+    /** The run starts with the first operation, and is the only one that runs the queries. */
+    WITH_QUERIES,
     /** The run starts from the snapshot that another run wrote. */
     SNAPSHOT
   }
@@ -66,6 +77,9 @@ public record Trial(ServiceKind kind, Path operations, long count, Path snapshot
       }
       steps.call(TrialTrace.BEGINNING, () -> start(steps, number));
       ServiceRun run = steps.run();
+      if (begin == Begin.WITH_QUERIES) {
+        run.enableQueries();
+      }
       if (begin == Begin.SNAPSHOT) {
         steps.snapshot(TrialTrace.HALF_WAY);
       } else {
@@ -77,7 +91,7 @@ public record Trial(ServiceKind kind, Path operations, long count, Path snapshot
         }
         int length = source.next(buffer, 0);
         buffer.setMemory(length, ServiceRun.TRAILER_LENGTH, (byte) 0);
-        run.apply(source.sender(), buffer, 0, length);
+        run.apply(source.queries(), source.sender(), buffer, 0, length);
         if (next == half) {
           if (upgrade.isBeforeSnapshot()) {
             run.switchTo(steps.latestVersion());
@@ -98,6 +112,8 @@ public record Trial(ServiceKind kind, Path operations, long count, Path snapshot
     steps.start(kind);
     if (applied > 0) {
       readSnapshot(steps.run());
+    } else {
+      start.ifPresent(file -> steps.run().startFrom(SnapshotFile.verify(file, Pacer.none())));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.hotpair.engine.lab.check;
 
 import io.hotpair.engine.internal.snapshot.ServiceInstances;
+import io.hotpair.engine.process.CallbackCoverage;
 import io.hotpair.engine.process.Effects;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.process.ServiceRun;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -30,6 +32,7 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
   private final Path directory;
   private final DataOutputStream out;
   private final Effects effects = new Effects();
+  private final CallbackCoverage coverage = new CallbackCoverage();
   private ReplicatedService service;
   private ServiceRun run;
   private StateWatch watch;
@@ -76,25 +79,39 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
   void start(ServiceKind kind) {
     service = kind.newService();
     watch = new StateWatch(service);
-    run = new ServiceRun(service, kind.link(), effects, this);
+    run = new ServiceRun(coverage.watch(service), kind.link(), effects, this);
     run.onMistake(next -> mistake = mistake.isEmpty() ? next : mistake);
   }
 
   /** What a complete run has found out about the service. */
-  record Summary(int latestVersion, boolean hasStateChanged, String warning) {}
+  record Summary(
+      int latestVersion, boolean hasStateChanged, String warning, List<String> reached) {}
 
   void writeSummary() throws IOException {
     try (DataOutputStream file =
         new DataOutputStream(Files.newOutputStream(directory.resolve(SUMMARY)))) {
       file.writeInt(latestVersion());
       file.writeBoolean(watch.hasChanged());
-      file.writeUTF(run.warning());
+      file.writeUTF(shortened(run.warning()));
+      file.writeUTF(String.join(" ", coverage.reached()));
     }
+  }
+
+  static boolean isComplete(Path directory) {
+    return Files.exists(directory.resolve(SUMMARY));
+  }
+
+  private static String shortened(String text) {
+    return text.substring(0, Math.min(text.length(), LONGEST_FAILURE));
   }
 
   static Summary summary(Path directory) throws IOException {
     try (DataInputStream file = StateFrames.open(directory.resolve(SUMMARY))) {
-      return new Summary(file.readInt(), file.readBoolean(), file.readUTF());
+      return new Summary(
+          file.readInt(),
+          file.readBoolean(),
+          file.readUTF(),
+          List.of(file.readUTF().split(" ", -1)));
     }
   }
 
@@ -122,9 +139,7 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
       byte[] answer = fingerprint == null ? effects.answer() : fingerprint;
       step = new Step(event, number, "", mistake, answer, effects.outputs(), service.digest());
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
-      String text = e.toString();
-      String failure = text.substring(0, Math.min(text.length(), LONGEST_FAILURE));
-      step = new Step(event, number, failure, mistake, NOTHING, NOTHING, 0);
+      step = new Step(event, number, shortened(e.toString()), mistake, NOTHING, NOTHING, 0);
     }
     try {
       step.write(out);

@@ -20,6 +20,13 @@ record Variation(
   static final Variation AGAIN =
       of("the same again", "a clock, a random source, other threads, the process id");
 
+  /** Runs the queries, which no other run does. */
+  static final Variation QUERIES =
+      of(
+          "with the queries",
+          "an onQuery that changes a field or a timer, or publishes an output",
+          Trial.Begin.WITH_QUERIES);
+
   /** Runs truncated operations. Its results are compared with no other run. */
   static final Variation SHORT = of("operations that are too short", "");
 

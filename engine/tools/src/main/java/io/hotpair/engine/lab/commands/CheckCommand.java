@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
     description = {
       "Checks that a service is deterministic. Runs the same operations in processes that differ in"
           + " time zone, locale, charset, number of cores, JDK, identity hash codes or Set.of"
-          + " order, and in one that restarts from a snapshot. Further runs switch the service version halfway."
+          + " order, in one that restarts from a snapshot, and in one that also runs the queries. Further runs switch the service version halfway."
           + " Reports the first operation whose"
           + " result differs, any read outside an operation, and any impossible answer length.",
       "The exit code is 0 only if there is no such finding. A run with truncated operations"
@@ -35,8 +35,13 @@ public final class CheckCommand extends Subcommand {
   @Mixin private SettingsOptions options;
   @Mixin private ServiceOptions serviceOptions;
   @Mixin private OperationsOption operations;
+  @Mixin private SnapshotOption start;
 
-  @Option(names = "--count", description = "Number of operations.", defaultValue = "10000")
+  @Option(
+      names = "--count",
+      paramLabel = "N",
+      description = "Number of operations.",
+      defaultValue = "10000")
   private long count;
 
   @Option(
@@ -50,7 +55,11 @@ public final class CheckCommand extends Subcommand {
               + "snapshot has bytes that are not state, such as padding.")
   private boolean hasSnapshots;
 
-  @Option(names = "--seed", description = "Seed for generated operations.", defaultValue = "1")
+  @Option(
+      names = "--seed",
+      paramLabel = "SEED",
+      description = "Seed for generated operations.",
+      defaultValue = "1")
   private long seed;
 
   @Override
@@ -63,7 +72,12 @@ public final class CheckCommand extends Subcommand {
       EndSignals.handle(Thread.currentThread()::interrupt);
       boolean isSame =
           DeterminismCheck.run(
-              service, settings.get(Setting.SERVICE_JAR), source, hasSnapshots, out());
+              service,
+              settings.get(Setting.SERVICE_JAR),
+              source,
+              start.copyFor(service),
+              hasSnapshots,
+              out());
       return isSame ? 0 : 1;
     }
   }

@@ -13,6 +13,7 @@ import io.hotpair.engine.lab.drill.DrillPlan;
 import io.hotpair.engine.lab.drill.Fault;
 import io.hotpair.engine.lab.drill.KillTarget;
 import io.hotpair.engine.lab.drill.RestoreDrill;
+import io.hotpair.engine.lab.drill.Screen;
 import io.hotpair.engine.lab.drill.TradingSystem;
 import io.hotpair.engine.lab.drill.WarmUpPlan;
 import io.hotpair.engine.lab.harness.SystemLayout;
@@ -38,7 +39,7 @@ import picocli.CommandLine.ParameterException;
     name = "drill",
     description = {
       "Kills a process under load, and verifies that nothing was lost. Starts a watchdog, nodes and"
-          + " a client on this machine, warms them up, and sends an order flow. Restarts the killed process, waits"
+          + " a client on this machine, warms them up, and sends an order flow. Restarts the killed node from a snapshot, waits"
           + " until the cluster is fully redundant again, then checks the clients' answers against"
           + " the journals.",
       "The exit code is 0 only if all checks pass."
@@ -57,7 +58,7 @@ public final class DrillCommand extends Subcommand {
   private static final int MAX_RATE = 10_000_000;
   private static final int MAX_REPEAT = 1_000;
   private static final int MAX_RESTART_MS = 600_000;
-  private static final int FLOW_SECONDS = 20;
+  private static final int FLOW_SECONDS = 12;
   private static final int WARM_UP_SECONDS = 10;
   private static final int MAX_WARM_UP_SECONDS = 3_600;
   private static final int SECONDS_PER_KILL = 6;
@@ -86,12 +87,21 @@ public final class DrillCommand extends Subcommand {
   @Mixin private SettingsOptions options;
   @Mixin private ServiceOptions service;
   @Mixin private FlowOptions flow;
+  @Mixin private OrderOption order;
 
-  @Option(names = "--seed", description = "Seed for generated operations.", defaultValue = "1")
+  @Option(names = "--verbose", description = "Also print the events of the nodes and the watchdog.")
+  private boolean isVerbose;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "SEED",
+      description = "Seed for generated operations.",
+      defaultValue = "1")
   private long seed;
 
   @Option(
       names = "--rate",
+      paramLabel = "RATE",
       description =
           "Operations per second. Default: the highest rate that the machine holds during the"
               + " warm-up, up to 10000, or up to 1000 with --system. With --restore: 1000.")
@@ -108,9 +118,10 @@ public final class DrillCommand extends Subcommand {
 
   @Option(
       names = "--count",
+      paramLabel = "N",
       description =
           "Number of operations. If the input file has fewer operations, the drill repeats "
-              + "the file. Default: enough for 20 s at the drill's rate. With --seed, the"
+              + "the file. Default: enough for 12 s at the drill's rate. With --seed, the"
               + " default does not depend on the rate that the drill chooses.")
   private Long count;
 
@@ -130,6 +141,7 @@ public final class DrillCommand extends Subcommand {
 
   @Option(
       names = "--kill",
+      paramLabel = "TARGET",
       description =
           "What to kill: 'primary', 'hot', 'succession', 'host', 'observer', 'watchdog', "
               + "'watchdog,primary' or 'none'. 'succession' kills each new primary until no node "
@@ -162,6 +174,7 @@ public final class DrillCommand extends Subcommand {
 
   @Option(
       names = "--clients",
+      paramLabel = "N",
       description = "Number of clients. Clients other than the first send generated operations.",
       defaultValue = "1")
   private int clients;
@@ -187,14 +200,21 @@ public final class DrillCommand extends Subcommand {
       defaultValue = "1")
   private int repeat;
 
-  @Option(names = "--threads", description = "shared or dedicated (hotpair.threads).")
+  @Option(
+      names = "--threads",
+      paramLabel = "MODE",
+      description = "shared or dedicated (hotpair.threads).")
   private String threads;
 
-  @Option(names = "--channel", description = "multicast or unicast (hotpair.channel).")
+  @Option(
+      names = "--channel",
+      paramLabel = "CHANNEL",
+      description = "multicast or unicast (hotpair.channel).")
   private String channel;
 
   @Option(
       names = "--dir",
+      paramLabel = "DIR",
       description =
           "An empty directory for journals and logs. Default: a new directory in ./hotpair-drill.")
   private Path directory;
@@ -245,7 +265,7 @@ public final class DrillCommand extends Subcommand {
       return RestoreDrill.run(plan, out()) ? 0 : 1;
     }
     boolean isTerminal = System.getenv("HOTPAIR_TERMINAL") != null;
-    return Drill.run(plan, out(), isTerminal).isOk() ? 0 : 1;
+    return Drill.run(plan, new Screen(out(), isTerminal, isVerbose)).isOk() ? 0 : 1;
   }
 
   private void checkRestore() {
@@ -323,10 +343,12 @@ public final class DrillCommand extends Subcommand {
     Optional<SystemLayout> system = options.systemName().map(this::layout);
     Settings settings = observed(settings(system), killed);
     ServiceKind carried = system.map(SystemLayout::entry).orElseGet(() -> ServiceKind.of(settings));
+    Optional<Path> file = flow.fileFor(carried);
     return new DrillPlan(
         system,
         carried,
-        flow.fileFor(carried),
+        file,
+        order.isStrictFor(carried, file, this::printLine),
         seed,
         rate,
         operations,

@@ -42,17 +42,33 @@ public final class LoadCommand extends Subcommand {
   @Mixin private SettingsOptions options;
   @Mixin private ServiceOptions serviceOptions;
   @Mixin private FlowOptions flow;
+  @Mixin private OrderOption order;
 
-  @Option(names = "--seed", description = "Seed for generated operations.", defaultValue = "1")
+  @Option(
+      names = "--seed",
+      paramLabel = "SEED",
+      description = "Seed for generated operations.",
+      defaultValue = "1")
   private long seed;
 
-  @Option(names = "--rate", description = "Operations per second.", defaultValue = "10000")
+  @Option(
+      names = "--rate",
+      paramLabel = "RATE",
+      description = "Operations per second.",
+      defaultValue = "10000")
   private long rate;
 
-  @Option(names = "--count", description = "Maximum number of operations. Default: no limit.")
+  @Option(
+      names = "--count",
+      paramLabel = "N",
+      description = "Maximum number of operations. Default: no limit.")
   private Long count;
 
-  @Option(names = "--seconds", description = "Maximum duration in seconds.", defaultValue = "10")
+  @Option(
+      names = "--seconds",
+      paramLabel = "SECONDS",
+      description = "Maximum duration in seconds.",
+      defaultValue = "10")
   private long seconds;
 
   @Option(names = "--json", description = "Print the result as one JSON object.")
@@ -98,14 +114,11 @@ public final class LoadCommand extends Subcommand {
     }
     long warmUpNs = plan.intendedNs(plan.warmUpCount());
     Gaps gaps = new Gaps(TimeUnit.MILLISECONDS.toNanos(gapMs), warmUpNs);
-    try (OperationSource source = service.open(file, seed, most);
+    boolean isStrict =
+        order.isStrictFor(service, file, isJson ? this::printError : this::printLine);
+    try (OperationSource source = FlowSources.ordered(service.open(file, seed, most), isStrict);
         LoadTrace traced = trace == null ? null : LoadTrace.create(trace);
         HistogramLog log = histogramLog == null ? null : new HistogramLog(histogramLog, warmUpNs)) {
-      if (source.senders().size() > 1 && !isJson) {
-        printLine(
-            source.senders().size()
-                + " senders: each waits for the previous sender's answers, which counts as latency");
-      }
       SameAnswers answers = new SameAnswers();
       LoadObserver observer = answers.and(traced == null ? gaps : gaps.and(traced));
       LoadRunner load =
@@ -115,6 +128,7 @@ public final class LoadCommand extends Subcommand {
       }
       run(load, log == null ? () -> {} : log::writeInterval);
       int exitCode = report(load, gaps);
+      load.queries().textFor(service).ifPresent(isJson ? this::printError : this::printLine);
       answers.warning().ifPresent(spec.commandLine().getErr()::println);
       return exitCode;
     }

@@ -33,10 +33,15 @@ public final class MatrixCommand extends Subcommand {
   private static final long MAX_FAULT_MS = 60_000;
 
   @Mixin private SettingsOptions options;
+  @Mixin private OrderOption order;
   @Mixin private ServiceOptions service;
   @Mixin private OperationsOption operations;
 
-  @Option(names = "--runs", description = "Number of runs for each fault.", defaultValue = "20")
+  @Option(
+      names = "--runs",
+      paramLabel = "N",
+      description = "Number of runs for each fault.",
+      defaultValue = "20")
   private int runs;
 
   @Option(
@@ -73,17 +78,29 @@ public final class MatrixCommand extends Subcommand {
       description = "Write the results to this file as JSON.")
   private Path json;
 
-  @Option(names = "--channel", description = "multicast or unicast (hotpair.channel).")
+  @Option(
+      names = "--channel",
+      paramLabel = "CHANNEL",
+      description = "multicast or unicast (hotpair.channel).")
   private String channel;
 
-  @Option(names = "--rate", description = "Operations per second.", defaultValue = "2000")
+  @Option(
+      names = "--rate",
+      paramLabel = "RATE",
+      description = "Operations per second.",
+      defaultValue = "2000")
   private long rate;
 
-  @Option(names = "--seed", description = "Seed of the first drill.", defaultValue = "1")
+  @Option(
+      names = "--seed",
+      paramLabel = "SEED",
+      description = "Seed of the first drill.",
+      defaultValue = "1")
   private long seed;
 
   @Option(
       names = "--dir",
+      paramLabel = "DIR",
       description = "Directory for failed runs. Default: a new directory in ./hotpair-drill.")
   private Path directory;
 
@@ -111,6 +128,7 @@ public final class MatrixCommand extends Subcommand {
             kept,
             settings,
             played,
+            order.isStrictFor(ServiceKind.of(settings), played, this::printError),
             isChained,
             faultForMs,
             Optional.ofNullable(json));

@@ -4,6 +4,7 @@ import io.hotpair.engine.command.ServiceOptions;
 import io.hotpair.engine.command.Subcommand;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.flow.SentOperation;
 import io.hotpair.engine.lab.simulator.InjectedBugResult;
 import io.hotpair.engine.lab.simulator.MinimizedRun;
 import io.hotpair.engine.lab.simulator.SeedRange;
@@ -18,7 +19,6 @@ import io.hotpair.engine.lab.simulator.service.UserOperations;
 import io.hotpair.engine.lab.simulator.service.UserService;
 import io.hotpair.engine.process.ServiceKind;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicLong;
-import org.agrona.concurrent.UnsafeBuffer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,10 +50,11 @@ public final class SimulateCommand extends Subcommand {
 
   /** The options that determine a run, apart from its seed, kind and cluster size. */
   private static final Set<String> OF_THE_RUN =
-      Set.of("--faults", "--service", "--jar", "--operations");
+      Set.of("--faults", "--service", "--jar", "--operations", "--from-snapshot");
 
   @Option(
       names = "--seeds",
+      paramLabel = "N",
       description =
           "Number of seeds for each kind of run and cluster size (default: "
               + "${DEFAULT-VALUE}). If other kinds run too, the slow long-life kind uses only one"
@@ -66,6 +66,7 @@ public final class SimulateCommand extends Subcommand {
 
   @Option(
       names = "--from",
+      paramLabel = "SEED",
       description = "The first seed (default: ${DEFAULT-VALUE}).",
       defaultValue = "1")
   private long from;
@@ -109,6 +110,7 @@ public final class SimulateCommand extends Subcommand {
 
   @Option(
       names = "--threads",
+      paramLabel = "N",
       description = "Number of concurrent runs (default: ${DEFAULT-VALUE}).",
       defaultValue = "1")
   private int threads;
@@ -124,6 +126,7 @@ public final class SimulateCommand extends Subcommand {
 
   @Option(
       names = "--trace",
+      paramLabel = "N",
       description =
           "Number of events to show from the end of a failed run; 0 lists the failed runs without minimizing them (default: ${DEFAULT-VALUE}).",
       defaultValue = "60")
@@ -131,6 +134,7 @@ public final class SimulateCommand extends Subcommand {
 
   @Mixin private ServiceOptions serviceOptions;
   @Mixin private OperationsOption operations;
+  @Mixin private SnapshotOption start;
 
   @Option(
       names = "--breaks",
@@ -222,21 +226,17 @@ public final class SimulateCommand extends Subcommand {
    * can use.
    */
   private UserService userService() {
-    if (!serviceOptions.isGiven()) {
+    if (!serviceOptions.isGiven()
+        && !spec.commandLine().getParseResult().hasMatchedOption("--from-snapshot")) {
       return UserService.NONE;
     }
     ServiceKind kind = ServiceKind.of(serviceOptions.over(Settings.defaults()));
-    List<UserOperations.Sent> played = new ArrayList<>();
     try (OperationSource source =
         kind.open(operations.anyFileFor(kind), 1, UserOperations.MAX_COUNT)) {
-      UnsafeBuffer buffer = new UnsafeBuffer(new byte[source.longest()]);
-      int length = source.next(buffer, 0);
-      for (; length != OperationSource.END; length = source.next(buffer, 0)) {
-        played.add(
-            new UserOperations.Sent(source.sender(), Arrays.copyOf(buffer.byteArray(), length)));
-      }
+      return new UserService(
+          kind::newService,
+          new UserOperations(SentOperation.allOf(source), kind.link(), start.copyFor(kind)));
     }
-    return new UserService(kind::newService, new UserOperations(played, kind.link()));
   }
 
   private static String oneLine(SimRunResult result, SimulationOptions options) {

@@ -41,13 +41,22 @@ public final class SoakCommand extends Subcommand {
   private static final int MOST_SAMPLES = 60;
 
   @Mixin private SettingsOptions options;
+  @Mixin private OrderOption order;
   @Mixin private ServiceOptions service;
   @Mixin private OperationsOption operations;
 
-  @Option(names = "--minutes", description = "Duration of the load.", defaultValue = "30")
+  @Option(
+      names = "--minutes",
+      paramLabel = "MINUTES",
+      description = "Duration of the load.",
+      defaultValue = "30")
   private long minutes;
 
-  @Option(names = "--rate", description = "Operations per second.", defaultValue = "5000")
+  @Option(
+      names = "--rate",
+      paramLabel = "RATE",
+      description = "Operations per second.",
+      defaultValue = "5000")
   private long rate;
 
   @Option(
@@ -82,15 +91,21 @@ public final class SoakCommand extends Subcommand {
 
   @Option(
       names = "--fill-rate",
+      paramLabel = "RATE",
       description = "Operations per second while the book is filled.",
       defaultValue = "10000")
   private long fillRate;
 
-  @Option(names = "--seed", description = "Seed for generated operations.", defaultValue = "1")
+  @Option(
+      names = "--seed",
+      paramLabel = "SEED",
+      description = "Seed for generated operations.",
+      defaultValue = "1")
   private long seed;
 
   @Option(
       names = "--dir",
+      paramLabel = "DIR",
       description =
           "An empty directory for journals and logs. Default: a new directory in ./hotpair-drill.")
   private Path directory;
@@ -143,7 +158,8 @@ public final class SoakCommand extends Subcommand {
         isKept,
         Optional.ofNullable(json),
         windows > 0 ? withoutSchedule(settings) : withSchedule(settings, seconds),
-        played);
+        played,
+        order.isStrictFor(ServiceKind.of(settings), played, this::printLine));
   }
 
   /**

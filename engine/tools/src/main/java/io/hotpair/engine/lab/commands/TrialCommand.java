@@ -3,6 +3,7 @@ package io.hotpair.engine.lab.commands;
 import io.hotpair.engine.lab.check.Trial;
 import io.hotpair.engine.process.ServiceKind;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -31,6 +32,9 @@ public final class TrialCommand implements Callable<Integer> {
   @Option(names = "--trace", required = true)
   private Path trace;
 
+  @Option(names = "--start")
+  private Optional<Path> start;
+
   @Option(names = "--from-version")
   private int fromVersion;
 
@@ -44,6 +48,7 @@ public final class TrialCommand implements Callable<Integer> {
             kind,
             operations,
             count,
+            start,
             snapshot,
             new Trial.Upgrade(fromVersion, isSwitchBeforeSnapshot))
         .run(begin, trace);

@@ -7,14 +7,15 @@ import io.hotpair.engine.lab.drill.proof.ClientHistory;
 import io.hotpair.engine.lab.drill.proof.ReceivedOutputs;
 import io.hotpair.engine.lab.harness.Testbed;
 import io.hotpair.engine.lab.harness.load.LoadRunner;
+import io.hotpair.engine.lab.harness.load.QueryCounts;
 import io.hotpair.engine.lab.harness.runqueue.RunQueueLatency;
 import io.hotpair.engine.lab.harness.runqueue.RunQueueSampler;
 import io.hotpair.engine.operator.inspect.Records;
+import io.hotpair.engine.process.CallbackCoverage;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.Polling;
 import io.hotpair.engine.report.Json;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,7 @@ public final class Drill {
   private final List<DrillClient> clients = new ArrayList<>();
   private final OutputSubscribers subscribers;
   private final KillableClients killableClients;
+  private final DrillSnapshots snapshots;
   private final KillDriver kills;
   private final FaultDriver faults;
   private final ProgressView progress;
@@ -53,8 +55,11 @@ public final class Drill {
     }
     subscribers = new OutputSubscribers(listeners(), system.site());
     killableClients = new KillableClients(plan, system);
-    kills = new KillDriver(plan, system, screen, clients.get(0));
-    faults = new FaultDriver(plan, system, clients.get(0), killableClients, screen, this::trouble);
+    snapshots = new DrillSnapshots(system);
+    kills = new KillDriver(plan, system, screen, clients.get(0), snapshots);
+    faults =
+        new FaultDriver(
+            plan, system, clients.get(0), killableClients, snapshots, screen, this::trouble);
     progress = new ProgressView(plan, screen, system.entry());
   }
 
@@ -64,14 +69,10 @@ public final class Drill {
     }
   }
 
-  /**
-   * Runs a drill, and always stops every process that the drill started. If {@code isTerminal} is
-   * true, the status line is redrawn in place.
-   */
-  public static Verdict run(DrillPlan plan, PrintWriter out, boolean isTerminal)
+  /** Runs a drill, and always stops every process that the drill started. */
+  public static Verdict run(DrillPlan plan, Screen screen)
       throws IOException, InterruptedException {
-    FlowSources.check(plan.service().flow(), plan.orders()).ifPresent(out::println);
-    Screen screen = new Screen(out, isTerminal);
+    FlowSources.check(plan.service().flow(), plan.orders()).ifPresent(screen::line);
     try (Testbed testbed = plan.testbed();
         DrilledSystem system = new DrilledSystem(plan.site(testbed), screen)) {
       Verdict verdict = new Drill(plan, screen, system).carryOut();
@@ -102,6 +103,7 @@ public final class Drill {
       system.end();
       subscribers.stop();
       subscribers.troubles().forEach(this::trouble);
+      snapshots.problems().forEach(this::trouble);
       return judge(histories, runQueue);
     } finally {
       subscribers.stop();
@@ -121,8 +123,10 @@ public final class Drill {
         throw new CommandException(
             "not all nodes had their roles within " + START_TIMEOUT_S + " s of the start");
       }
-      if (plan.warmUp().isEnabled()) {
-        // The nodes' own warm-up would compete with the first steps, and make the machine look
+      screen.note("started", system.describe());
+      if (plan.warmUp()
+          .isEnabled()) { // The nodes' own warm-up would compete with the first steps, and make the
+        // machine look
         // slow.
         until(system::isWarm, plan.warmUp().seconds());
       }
@@ -158,6 +162,7 @@ public final class Drill {
     }
     progress.show(clients.get(0));
     system.entry().printGaps(load, answers);
+    system.components().forEach(each -> each.printUnplannedRemovals(faults.isActive()));
     clients.forEach(client -> client.load().setExtended(!kills.isDone() || !faults.isDone()));
   }
 
@@ -186,12 +191,28 @@ public final class Drill {
     return client.saturation(outages);
   }
 
+  /** The reference run adds the callbacks that the journal's records reach. */
+  private Remarks remarks() {
+    CallbackCoverage coverage = new CallbackCoverage();
+    QueryCounts queries = clients.get(0).load().queries();
+    if (!queries.isEmpty()) {
+      coverage.reach(CallbackCoverage.ON_QUERY);
+    }
+    if (snapshots.isAnyRestored()) {
+      coverage.reach(CallbackCoverage.WRITE_SNAPSHOT);
+      coverage.reach(CallbackCoverage.READ_SNAPSHOT);
+    }
+    return new Remarks(
+        coverage,
+        queries,
+        system.components().stream().mapToInt(DrilledComponent::unplannedRemovals).sum());
+  }
+
   private Verdict judge(List<ClientHistory> histories, RunQueueLatency runQueue)
       throws IOException {
-    screen.line(
-        "verifying: the journals record by record, and every answer against a reference run");
+    screen.status("", "verifying...");
     DrillClient client = clients.get(0);
-    Proof proof = new Proof(plan, system, histories, troubles);
+    Proof proof = new Proof(plan, system, histories, remarks(), troubles);
     Verdict verdict =
         proof.verdict(
             client.load().result(),
@@ -199,6 +220,10 @@ public final class Drill {
             runQueue,
             subscribers.taken(),
             faults.gaps());
+    screen.status("", "");
+    screen.note(
+        verdict.isOk() ? "verified" : "checked",
+        "the journals record by record, and every answer against a reference run");
     if (plan.json().isPresent()) {
       Json json = verdict.json(client.pace(), plan.seed(), system.entry().site());
       Files.writeString(plan.json().get(), json + "\n");

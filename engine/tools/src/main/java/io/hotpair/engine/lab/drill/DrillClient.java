@@ -52,7 +52,10 @@ final class DrillClient {
     pace = warmUp == null ? Pace.of(plan) : null;
     mostCount = Math.toIntExact(plan.mostCount() / plan.clients() + 1);
     answers = new AnswerLog(Math.toIntExact(mostCount + (warmUp == null ? 0 : warmUp.mostCount())));
-    source = openSource();
+    source = FlowSources.ordered(openSource(), plan.isOrderStrict());
+    if (plan.isOrderStrict()) {
+      answers.requireStrictOrder();
+    }
     load =
         new LoadRunner(
             settingsOf(site, warmUp != null), source, this::prepareLoad, new Numbering());

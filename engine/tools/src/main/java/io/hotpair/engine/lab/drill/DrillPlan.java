@@ -25,6 +25,7 @@ import java.util.Optional;
  *
  * @param system the system to test, or empty to test a single cluster
  * @param orders the input file for the first client, or empty to generate operations
+ * @param isOrderStrict whether each change of sender waits for all answers
  * @param at the point within each repetition at which the kill is due, as a fraction from 0 to 1
  * @param repeat the number of times to repeat the kill or fault. Each repetition gets an equal
  *     share of the operations.
@@ -37,6 +38,7 @@ public record DrillPlan(
     Optional<SystemLayout> system,
     ServiceKind service,
     Optional<Path> orders,
+    boolean isOrderStrict,
     long seed,
     long rate,
     long count,

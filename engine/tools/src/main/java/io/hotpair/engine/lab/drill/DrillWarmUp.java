@@ -31,7 +31,8 @@ record DrillWarmUp(WarmUpPlan plan, long rate, long count, Screen screen, NanoCl
    */
   Pace run(Function<LoadPlan, LoadResult> load) {
     RateProbe probe = new RateProbe(rate);
-    screen.note("warm-up", format("from %,d/s up to %,d/s", probe.nextRate(), rate));
+    screen.event(
+        System.nanoTime(), "warm-up", format("from %,d/s up to %,d/s", probe.nextRate(), rate));
     long deadlineNs = clock.nanoTime() + TimeUnit.SECONDS.toNanos(plan.seconds());
     long sent = 0;
     while (!probe.isDone() && sent < mostCount() && clock.nanoTime() - deadlineNs < 0) {
@@ -44,11 +45,9 @@ record DrillWarmUp(WarmUpPlan plan, long rate, long count, Screen screen, NanoCl
       probe.onStep(step.latencyMicros(50), step.latencyMicros(90));
     }
     long chosen = plan.choosesRate() ? probe.chosenRate() : rate;
-    screen.note("warmed up", format("with %,d operations", sent));
-    if (plan.choosesRate()) {
-      String why = chosen == rate ? "the default" : "the machine did not hold a higher rate";
-      screen.note("rate", format("chose %,d/s (%s); --rate sets another", chosen, why));
-    }
+    String why = chosen == rate ? "the default" : "a higher rate built up a queue";
+    String choice = plan.choosesRate() ? format(", and chose %,d/s (%s)", chosen, why) : "";
+    screen.note("warmed up", format("with %,d operations", sent) + choice);
     long left = count - sent;
     long planned = plan.isCountFixed() ? left : Math.max(1, left * chosen / rate);
     return new Pace(chosen, planned, sent, plan.choosesRate());

@@ -6,6 +6,7 @@ import io.hotpair.engine.lab.harness.PairObserver;
 import io.hotpair.engine.lab.harness.PairSite;
 import io.hotpair.engine.lab.harness.Site;
 import io.hotpair.engine.lab.harness.load.LoadRunner;
+import io.hotpair.engine.process.LoggedEvent;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,6 +33,9 @@ public final class DrilledComponent {
 
   /** The kills whose recovery is incomplete. Searching the events for all kills would be slow. */
   private final List<Kill> recovering = new ArrayList<>();
+
+  private int judgedRemovals;
+  private int unplannedRemovals;
 
   DrilledComponent(PairSite site, Screen screen) {
     this.site = site;
@@ -71,7 +75,11 @@ public final class DrilledComponent {
   }
 
   void poll() {
-    observer.poll().forEach(timeline::onEvent);
+    List<LoggedEvent> fresh = observer.poll();
+    fresh.forEach(timeline::onEvent);
+    if (!fresh.isEmpty()) {
+      followRecoveries();
+    }
   }
 
   /**
@@ -93,8 +101,40 @@ public final class DrilledComponent {
 
   /** Returns whether all nodes are members and every killed process has rejoined. */
   boolean isFullyRedundant() {
-    recovering.removeIf(kill -> failover(kill).isOver());
     return observer.isFullyRedundant() && recovering.isEmpty();
+  }
+
+  private void followRecoveries() {
+    for (Kill kill : List.copyOf(recovering)) {
+      Failover failover = failover(kill);
+      if (failover.isOver()) {
+        recovering.remove(kill);
+        timeline.onRejoined(failover);
+      }
+    }
+  }
+
+  /** Prints each new removal from the view that neither a kill nor a fault explains. */
+  void printUnplannedRemovals(boolean isFaultActive) {
+    for (; judgedRemovals < observer.removals(); judgedRemovals++) {
+      PairObserver.Removal removal = observer.removal(judgedRemovals);
+      if (System.nanoTime() - removal.grant().atNs() < NOTICE_NS) {
+        return; // the watchdog may notice an external kill before the drill does
+      }
+      if (!isFaultActive
+          && kills.stream()
+              .noneMatch(
+                  kill ->
+                      kill.nodeId() == removal.nodeId()
+                          && kill.incarnation() == removal.incarnation())) {
+        unplannedRemovals++;
+        timeline.onUnplannedRemoval(removal.grant(), removal.nodeId(), removal.wasPrimary());
+      }
+    }
+  }
+
+  int unplannedRemovals() {
+    return unplannedRemovals;
   }
 
   /** Returns whether every node has ended its own warm-up, successfully or not. */

@@ -2,6 +2,7 @@ package io.hotpair.engine.lab.drill;
 
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.lab.harness.ChildProcess;
+import io.hotpair.engine.lab.harness.PairSite;
 import io.hotpair.engine.lab.harness.ProcessFleet;
 import io.hotpair.engine.lab.harness.RunDirectory;
 import io.hotpair.engine.lab.harness.Site;
@@ -77,6 +78,21 @@ public final class DrilledSystem implements AutoCloseable {
 
   public void start() {
     site.processes().forEach(fleet::start);
+  }
+
+  /** Describes the processes of a cluster or system that is fully redundant. */
+  String describe() {
+    PairSite pair = entry().site();
+    int watchdogs = site.watchdogs().size();
+    int others = site.processes().size() - watchdogs;
+    return (watchdogs == 1 ? "a watchdog" : watchdogs + " watchdogs")
+        + " and "
+        + others
+        + (pair.component().isEmpty() ? " nodes" : " hosts")
+        + "; "
+        + pair.prefix()
+        + pair.letterOf(entry().observer().primary())
+        + " is primary";
   }
 
   public void poll() {

@@ -30,6 +30,7 @@ final class FaultDriver {
   private final DrillClient client;
   private final DrilledSystem system;
   private final KillableClients killableClients;
+  private final DrillSnapshots snapshots;
   private final Screen screen;
   private final SplittableRandom random;
   private final Consumer<String> onProblem;
@@ -58,12 +59,14 @@ final class FaultDriver {
       DrilledSystem system,
       DrillClient client,
       KillableClients killableClients,
+      DrillSnapshots snapshots,
       Screen screen,
       Consumer<String> onProblem) {
     this.plan = plan;
     this.client = client;
     this.system = system;
     this.killableClients = killableClients;
+    this.snapshots = snapshots;
     this.screen = screen;
     this.onProblem = onProblem;
     random = new SplittableRandom(plan.seed());
@@ -105,7 +108,7 @@ final class FaultDriver {
         if (!isScheduled) {
           isScheduled = true;
           dueNs = nowNs + (FIRST_DELAY_MS + random.nextInt(RANDOM_DELAY_MS)) * NS_PER_MS;
-        } else if (nowNs - dueNs >= 0) {
+        } else if (nowNs - dueNs >= 0 && haveTargetsSnapshots()) {
           start(nowNs);
         }
       }
@@ -117,7 +120,7 @@ final class FaultDriver {
           AnswerGap gap = answers.longestGap(startedAtNs, nowNs);
           gaps.add(new FaultGap(fault, gap, system.entry().observer().removals() - removalsBefore));
           outages.add(new Saturation.Outage(startedAtNs, resumedAtNs(gap)));
-          screen.event(
+          screen.step(
               nowNs,
               "settled",
               String.format(
@@ -132,6 +135,17 @@ final class FaultDriver {
         }
       }
     }
+  }
+
+  private boolean haveTargetsSnapshots() {
+    boolean isKilling = fault.action() == Action.KILL || fault.action() == Action.STORM;
+    return !isKilling
+        || fault.targets().stream().map(system.entry()::processOf).allMatch(snapshots::areTakenIn);
+  }
+
+  /** Returns whether a fault has begun, and the cluster has not recovered from it yet. */
+  boolean isActive() {
+    return state != State.CALM;
   }
 
   /** Returns when the fault had ended and the longest gap that it caused was over. */

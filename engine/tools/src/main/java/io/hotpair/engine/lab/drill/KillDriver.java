@@ -28,6 +28,9 @@ final class KillDriver {
    */
   private static final long SUCCESSOR_SERVES_NS = 1_000_000_000;
 
+  /** The target takes its snapshot after one in this many of the operations before its kill. */
+  private static final int SNAPSHOT_SHARE = 4;
+
   private final DrillPlan plan;
   private final DrilledSystem system;
   private final ProcessFleet fleet;
@@ -36,6 +39,7 @@ final class KillDriver {
   private final DrillClient client;
   private final LoadRunner load;
   private final AnswerLog answers;
+  private final DrillSnapshots snapshots;
   private final Succession succession;
   private final Map<String, Long> restartsAtNs = new LinkedHashMap<>();
   private int plannedKills;
@@ -44,7 +48,13 @@ final class KillDriver {
    * Creates the driver. Kills are timed by the progress of the given client, which is the drill's
    * first client.
    */
-  KillDriver(DrillPlan plan, DrilledSystem system, Screen screen, DrillClient client) {
+  KillDriver(
+      DrillPlan plan,
+      DrilledSystem system,
+      Screen screen,
+      DrillClient client,
+      DrillSnapshots snapshots) {
+    this.snapshots = snapshots;
     this.plan = plan;
     this.system = system;
     this.screen = screen;
@@ -68,7 +78,12 @@ final class KillDriver {
       if (System.nanoTime() - restartsAtNs.get(name) >= 0 && !fleet.process(name).isAlive()) {
         restartsAtNs.remove(name);
         printIfNoNodeIsLeft();
-        screen.note("restarted", titleOf(name) + ", pid " + fleet.start(name).pid());
+        screen.note(
+            "restarted",
+            titleOf(name)
+                + (snapshots.hasAnyIn(name) ? " from its snapshot" : "")
+                + ", pid "
+                + fleet.start(name).pid());
       }
     }
     if (client.isMeasuring() && isKillDue()) {
@@ -84,7 +99,7 @@ final class KillDriver {
    * Throws if a process exited with an error. Exiting normally or because of an external SIGKILL is
    * allowed.
    */
-  private static void requireKilled(ChildProcess process) {
+  private void requireKilled(ChildProcess process) {
     int exitCode = process.exitCode();
     if (exitCode != SIGKILL_EXIT && exitCode != 0) {
       throw new CommandException(
@@ -92,7 +107,8 @@ final class KillDriver {
               + " exited unexpectedly with exit code "
               + exitCode
               + ": "
-              + process.lastLine());
+              + process.lastLine()
+              + snapshots.suspicion());
     }
   }
 
@@ -105,9 +121,12 @@ final class KillDriver {
   }
 
   private boolean isKillDue() {
+    long dueAt = plan.dueAt(plannedKills, client.pace().count() / plan.clients());
     return plannedKills < plan.kills()
-        && load.offered() >= plan.dueAt(plannedKills, client.pace().count() / plan.clients())
-        && (succession.isUnderWay() ? isSucceeded() : isSettled());
+        && answers.answered() > dueAt / SNAPSHOT_SHARE
+        && (succession.isUnderWay() ? isSucceeded() : isSettled())
+        && snapshots.areTakenIn(target())
+        && load.offered() >= dueAt;
   }
 
   /**
@@ -160,7 +179,7 @@ final class KillDriver {
     }
     what.add("pid " + process.pid());
     what.add(isExternal ? "killed externally, just detected" : "SIGKILL");
-    screen.event(atNs, "killed", titleOf(name) + " (" + String.join(", ", what) + ")");
+    screen.step(atNs, "killed", titleOf(name) + " (" + String.join(", ", what) + ")");
     boolean isWatchdog = system.site().watchdogs().contains(name);
     boolean isWithRegister = isWatchdog && plan.target() == KillTarget.WATCHDOG_PRIMARY;
     if (isWithRegister) {

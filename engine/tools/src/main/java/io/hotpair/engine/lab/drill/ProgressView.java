@@ -33,13 +33,17 @@ final class ProgressView {
     if (!hasBegun && (client.isFlowing() || (load.isDone() && load.startNs() != 0))) {
       Pace pace = client.pace();
       hasBegun = true;
-      screen.zero(load.startNs());
       screen.note(
-          "load", String.format(Locale.ROOT, "%,d operations at %,d/s", pace.count(), pace.rate()));
+          "loaded",
+          String.format(Locale.ROOT, "with %,d operations at %,d/s", pace.count(), pace.rate()));
     }
     long nowNs = System.nanoTime();
-    boolean isWarmingUp = !hasBegun && load.startNs() != 0;
-    if (isWarmingUp || nowNs - lastNs < INTERVAL_NS) {
+    if (nowNs - lastNs < INTERVAL_NS) {
+      return;
+    }
+    if (!hasBegun) {
+      lastNs = nowNs;
+      screen.status("", entry.observer().isFullyRedundant() ? "warming up..." : "starting...");
       return;
     }
     // Read in this order, so that the answered count never exceeds the offered count.

@@ -53,6 +53,7 @@ final class Proof {
   private final Map<String, JournalReader> journals = new HashMap<>();
   private final Optional<SystemSettings.Link> cleared;
   private final Optional<AccountsProof> accounts;
+  private final Remarks remarks;
   private final List<String> runTroubles;
   private final List<String> troubles = new ArrayList<>();
 
@@ -61,7 +62,9 @@ final class Proof {
       DrillPlan plan,
       DrilledSystem system,
       List<ClientHistory> histories,
+      Remarks remarks,
       List<String> runTroubles) {
+    this.remarks = remarks;
     this.plan = plan;
     this.system = system;
     this.histories = histories;
@@ -124,6 +127,7 @@ final class Proof {
             .flatMap(component -> component.observer().events().stream())
             .filter(event -> event.is("cleared"))
             .count(),
+        remarks,
         troubles);
   }
 
@@ -180,7 +184,13 @@ final class Proof {
       List<OutputSink> sinks = runs.isEmpty() ? published : List.of();
       ReferenceRun.Result run =
           ReferenceRun.of(
-              journal, service, window, client.sessionId(), client.answers(), ends, sinks);
+              journal,
+              isEntry ? remarks.coverage().watch(service) : service,
+              window,
+              client.sessionId(),
+              client.answers(),
+              ends,
+              sinks);
       runs.add(run);
       if (isEntry) {
         clients.add(ClientEvidence.of(client, run));

@@ -8,10 +8,10 @@ package io.hotpair.engine.lab.drill;
 final class RateProbe {
   private static final long HIGHEST_START_RATE = 1_250;
 
-  /** The bounds on a prompt step. They leave room for a node to restart under load. */
-  private static final double PROMPT_P50_US = 600;
+  /** The bounds on a prompt step. Shorter delays come from the scheduler, and not from the rate. */
+  private static final double PROMPT_P50_US = 5_000;
 
-  private static final double PROMPT_P90_US = 5_000;
+  private static final double PROMPT_P90_US = 20_000;
 
   /** A median above this bound means that a queue built up. */
   private static final double QUEUED_P50_US = 20_000;

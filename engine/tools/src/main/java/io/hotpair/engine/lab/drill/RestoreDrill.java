@@ -19,6 +19,7 @@ import io.hotpair.engine.lab.harness.Testbed;
 import io.hotpair.engine.lab.harness.load.LoadRunner;
 import io.hotpair.engine.operator.inspect.Sizes;
 import io.hotpair.engine.operator.inspect.StreamNames;
+import io.hotpair.engine.process.CallbackCoverage;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.LoggedEvent;
 import io.hotpair.engine.process.Polling;
@@ -62,6 +63,7 @@ public final class RestoreDrill {
   private final PairSite pair;
   private final Path backup;
   private final List<String> problems = new ArrayList<>();
+  private final CallbackCoverage coverage = new CallbackCoverage();
   private PairObserver observer;
 
   private RestoreDrill(DrillPlan plan, Screen screen, DrilledSystem system) {
@@ -102,9 +104,9 @@ public final class RestoreDrill {
     long sequence = backUpUnderLoad();
     Path original = pair.directoryOf(observer.primary());
     stop();
-    RestoreReference reference = new RestoreReference(plan).advance(original, sequence);
+    RestoreReference reference = new RestoreReference(plan, coverage).advance(original, sequence);
     Position atPoint = reference.lastOutput();
-    RestoreReference whole = new RestoreReference(plan).advance(original, Long.MAX_VALUE);
+    RestoreReference whole = new RestoreReference(plan, coverage).advance(original, Long.MAX_VALUE);
     Position beyond = whole.lastOutput();
     boolean hasStateChanged = whole.hasStateChanged();
     whole.discard();
@@ -125,6 +127,7 @@ public final class RestoreDrill {
     checkFinalStates(reference);
     reference.discard();
 
+    coverage.text().ifPresent(screen::line);
     if (!hasStateChanged) {
       screen.line(StateWatch.WARNING);
     }
@@ -163,6 +166,11 @@ public final class RestoreDrill {
       SnapshotRequest snapshot = SnapshotRequest.of(new SnapshotStore(pair.directoryOf(primary)));
       snapshot.make();
       await("the primary has taken a snapshot", snapshot::isDone);
+      snapshot
+          .failure()
+          .ifPresentOrElse(
+              why -> check(false, "the snapshot has failed: " + why),
+              () -> coverage.reach(CallbackCoverage.WRITE_SNAPSHOT));
       backUp(primary);
       awaitPart(client.load());
       int survivor = failOver();
@@ -172,6 +180,9 @@ public final class RestoreDrill {
       backUp(survivor);
       client.load().finish();
       await("the load has ended", client.load()::isDone);
+      if (!client.load().queries().isEmpty()) {
+        coverage.reach(CallbackCoverage.ON_QUERY);
+      }
       return sequence;
     } finally {
       client.stop();
@@ -243,7 +254,7 @@ public final class RestoreDrill {
     JournalReplay.Context context =
         new JournalReplay.Context()
             .directory(directory)
-            .service(service)
+            .service(coverage.watch(service))
             .snapshot(ReplayStart.newest(directory, Long.MAX_VALUE, Long.MAX_VALUE).orElse(null));
     try (JournalReplay replay = JournalReplay.open(context)) {
       replay.run();

@@ -5,6 +5,7 @@ import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.RecordPlayer;
 import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.process.CallbackCoverage;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.StateWatch;
 import io.hotpair.engine.service.ReplicatedService;
@@ -33,10 +34,10 @@ final class RestoreReference implements AnswerOutput {
   /** The position that a subscriber stores. */
   record Position(long number, long epoch) {}
 
-  RestoreReference(DrillPlan plan) {
+  RestoreReference(DrillPlan plan, CallbackCoverage coverage) {
     int window = plan.settings().getInt(Setting.SESSION_WINDOW);
     service = plan.service().newService();
-    state = new ReplicatedState(service, this, window);
+    state = new ReplicatedState(coverage.watch(service), this, window);
     watch = new StateWatch(service);
   }
 

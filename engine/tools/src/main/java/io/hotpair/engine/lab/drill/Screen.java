@@ -4,9 +4,8 @@ import java.io.PrintWriter;
 import java.util.Locale;
 
 /**
- * Prints a drill's output. Event lines show the time since the load started. On a terminal, the
- * status line is redrawn in place. Without a terminal, the status line is printed once a second.
- * Thread-safe.
+ * Prints a drill's output. Steps and events show the time since the drill began. On a terminal, the
+ * status line is redrawn in place. Otherwise a verbose screen prints it once a second. Thread-safe.
  */
 public final class Screen {
   private static final long PLAIN_INTERVAL_NS = 1_000_000_000;
@@ -15,29 +14,38 @@ public final class Screen {
 
   private final PrintWriter out;
   private final boolean isTerminal;
+  private final boolean isVerbose;
+  private final long zeroNs = System.nanoTime();
   private String status = "";
-  private long nextPlainNs = System.nanoTime();
-  private long zeroNs = nextPlainNs;
+  private long nextPlainNs = zeroNs;
 
+  /** Creates a verbose screen. */
   public Screen(PrintWriter out, boolean isTerminal) {
+    this(out, isTerminal, true);
+  }
+
+  public Screen(PrintWriter out, boolean isTerminal, boolean isVerbose) {
     this.out = out;
     this.isTerminal = isTerminal;
+    this.isVerbose = isVerbose;
   }
 
-  /** Sets the time that is printed as zero. Event times are shown relative to it. */
-  synchronized void zero(long atNs) {
-    zeroNs = atNs;
+  /** Prints a step of the drill that occurred at the given time. */
+  void step(long atNs, String what, String text) {
+    String format = isVerbose ? "  %9.4f s  %-12s %s" : "%6.1f s  %-10s %s";
+    line(String.format(Locale.ROOT, format, (atNs - zeroNs) / NS_PER_S, what, text));
   }
 
-  /** Prints an event that occurred at the given time. */
-  synchronized void event(long atNs, String what, String text) {
-    double atS = (atNs - zeroNs) / NS_PER_S;
-    line(String.format(Locale.ROOT, "  %9.4f s  %-12s %s", atS, what, text));
-  }
-
-  /** Prints an event with the current time. */
+  /** Prints a step with the current time. */
   void note(String what, String text) {
-    event(System.nanoTime(), what, text);
+    step(System.nanoTime(), what, text);
+  }
+
+  /** Prints a detail, if this screen is verbose. */
+  void event(long atNs, String what, String text) {
+    if (isVerbose) {
+      step(atNs, what, text);
+    }
   }
 
   /** Prints a line above the status line. */
@@ -53,10 +61,10 @@ public final class Screen {
   /** Updates the status line. Empty arguments clear the line. */
   synchronized void status(String bar, String text) {
     if (isTerminal) {
-      status = bar.isEmpty() && text.isEmpty() ? "" : bar + " " + text;
+      status = (bar + " " + text).strip();
       out.print(CLEAR_LINE + status);
       out.flush();
-    } else if (!text.isEmpty() && System.nanoTime() - nextPlainNs >= 0) {
+    } else if (isVerbose && !text.isEmpty() && System.nanoTime() - nextPlainNs >= 0) {
       nextPlainNs = System.nanoTime() + PLAIN_INTERVAL_NS;
       out.println(text);
       out.flush();

@@ -70,7 +70,7 @@ public final class Subscriptions {
         if (length == OperationSource.END) {
           break;
         }
-        run.apply(operations.sender(), buffer, 0, length);
+        run.apply(List.of(), operations.sender(), buffer, 0, length);
       }
     } catch (RuntimeException e) {
       return owners; // The nodes will fail on the same operation and report the cause.

@@ -29,16 +29,40 @@ record Timeline(Screen screen, PairSite site) {
    */
   void onGap(FailoverGap each) {
     if (each.gap().isKnown() && !each.failover().kill().isWatchdog()) {
-      print(
+      screen.step(
           each.gap().toNs(),
-          "answers",
+          "resumed",
           String.format(
               Locale.ROOT,
-              "resume from %s, %.1f ms after the kill; longest gap %.1f ms",
-              site.letterOf(each.gap().nodeId()),
+              "%safter %.1f ms, with answers from %s (longest gap %.1f ms)",
+              site.prefix(),
               each.firstAnswerMicros() / 1_000,
+              site.letterOf(each.gap().nodeId()),
               each.gapMicros() / 1_000));
     }
+  }
+
+  /** Prints that a killed process is part of the cluster again. */
+  void onRejoined(Failover failover) {
+    screen.step(
+        failover.hotAtNs(),
+        "rejoined",
+        String.format(
+            Locale.ROOT,
+            "%s%s, %.1f s after the kill",
+            site.prefix(),
+            site.titleOf(failover.kill().process()),
+            (failover.hotAtNs() - failover.killedAtNs()) / 1e9));
+  }
+
+  /** Prints that the watchdog has removed a node that the drill had left alone. */
+  void onUnplannedRemoval(LoggedEvent grant, int nodeId, boolean wasPrimary) {
+    String effect =
+        wasPrimary
+            ? "failover from " + letter(nodeId) + " to " + letter(grant.number("primary"))
+            : "removal of the standby " + letter(nodeId);
+    screen.step(
+        grant.atNs(), "unplanned", site.prefix() + effect + ", which no kill or fault caused");
   }
 
   void onEvent(LoggedEvent event) {

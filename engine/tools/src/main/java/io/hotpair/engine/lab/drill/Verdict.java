@@ -45,6 +45,7 @@ public record Verdict(
     List<FaultGap> faults,
     int plannedFaults,
     long falseSuspicions,
+    Remarks remarks,
     List<String> troubles) {
   private static final double MICROS_PER_S = 1e6;
   private static final double STARVED_S = 1;
@@ -135,7 +136,9 @@ public record Verdict(
 
   /** Returns the lines of the printed summary. */
   List<String> summary() {
-    List<String> lines = new ArrayList<>(List.of(counts().text()));
+    List<String> lines = new ArrayList<>();
+    failoverTime().ifPresent(lines::add);
+    lines.add(counts().text());
     outputs.ifPresent(it -> lines.add(it.text()));
     if (!links.isEmpty()) {
       lines.add("over links: " + String.join(", ", links.stream().map(LinkProof::text).toList()));
@@ -147,7 +150,12 @@ public record Verdict(
         (saturation.isTailSaturated() ? "" : "of which ")
             + "waiting for a core, caused by the machine: "
             + runQueue.text());
+    if (!saturation.isSaturated()) {
+      lines.add(
+          "this is the latency of cold JVMs on one machine; 'hotpair bench' measures warm ones");
+    }
     components.forEach(component -> lines.add(component.text()));
+    lines.addAll(remarks.lines());
     if (counts().uncompared() > 0) {
       lines.add(
           String.format(
@@ -160,6 +168,31 @@ public record Verdict(
       lines.add(StateWatch.WARNING);
     }
     return lines;
+  }
+
+  private Optional<String> failoverTime() {
+    List<Double> ms =
+        failovers.stream()
+            .filter(each -> each.gap().isKnown() && !each.failover().isOfNonMember())
+            .map(each -> each.firstAnswerMicros() / 1_000)
+            .sorted()
+            .toList();
+    if (ms.isEmpty()) {
+      return Optional.empty();
+    }
+    String spread =
+        String.format(
+            Locale.ROOT,
+            " (median of %d, %.1f to %.1f ms)",
+            ms.size(),
+            ms.get(0),
+            ms.get(ms.size() - 1));
+    return Optional.of(
+        String.format(
+            Locale.ROOT,
+            "failover time: %.1f ms from the kill until answers resumed%s",
+            Latencies.median(ms),
+            ms.size() > 1 ? spread : ""));
   }
 
   /** Returns the verdict as JSON. {@code site} is the component to which clients connect. */

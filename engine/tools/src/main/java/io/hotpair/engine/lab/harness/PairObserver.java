@@ -19,7 +19,10 @@ public final class PairObserver {
   private final Map<Integer, Long> goneAtNs = new TreeMap<>();
   private final List<Long> versions = new ArrayList<>();
   private LoggedEvent lastGrant;
-  private long removals;
+  private final List<Removal> removals = new ArrayList<>();
+
+  /** The removal of a member, by the view that the watchdog has logged in {@code grant}. */
+  public record Removal(LoggedEvent grant, int nodeId, long incarnation, boolean wasPrimary) {}
 
   /** Creates an observer that reads the event logs of the given component's nodes and watchdogs. */
   public PairObserver(PairSite site) {
@@ -34,6 +37,11 @@ public final class PairObserver {
     return fresh;
   }
 
+  /** Ignores what earlier processes have logged. Their times may be from before a reboot. */
+  public void skipEarlierEvents() {
+    logs.poll();
+  }
+
   public EventLogs logs() {
     return logs;
   }
@@ -41,7 +49,12 @@ public final class PairObserver {
   private void onEvent(LoggedEvent event) {
     if (event.is("granted")) {
       if (lastGrant == null || event.number("version") >= lastGrant.number("version")) {
-        removals += nodeIds.stream().filter(id -> isRemovedBy(event, id)).count();
+        nodeIds.stream()
+            .filter(id -> isRemovedBy(event, id))
+            .forEach(
+                id ->
+                    removals.add(
+                        new Removal(event, id, lastGrant.memberIncarnation(id), id == primary())));
         lastGrant = event;
       }
       versions.add(event.number("version"));
@@ -68,7 +81,11 @@ public final class PairObserver {
 
   /** Returns how many times a member has been removed from the view. */
   public long removals() {
-    return removals;
+    return removals.size();
+  }
+
+  public Removal removal(int index) {
+    return removals.get(index);
   }
 
   public static int nodeOf(String process) {

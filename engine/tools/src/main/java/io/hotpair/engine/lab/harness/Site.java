@@ -35,8 +35,8 @@ public final class Site {
   private final List<SystemSettings.Link> links = new ArrayList<>();
   private Settings clientSettings;
 
-  private Site(Optional<Path> chosen, Testbed testbed) throws IOException {
-    directory = RunDirectory.create(chosen);
+  private Site(Path directory, Testbed testbed) {
+    this.directory = directory;
     this.testbed = testbed;
   }
 
@@ -53,7 +53,13 @@ public final class Site {
   public static Site ofPair(
       Optional<Path> chosen, Settings given, Testbed testbed, List<Sender> senders)
       throws IOException {
-    Site site = new Site(chosen, testbed);
+    return ofPairIn(RunDirectory.create(chosen), given, testbed, senders);
+  }
+
+  /** Prepares a standalone cluster in an existing directory, and keeps the data that is there. */
+  public static Site ofPairIn(Path directory, Settings given, Testbed testbed, List<Sender> senders)
+      throws IOException {
+    Site site = new Site(directory, testbed);
     Settings settings = site.withKeys(given, senders);
     Settings own =
         settings.isGiven(Setting.PORT_BASE)
@@ -92,7 +98,7 @@ public final class Site {
       Testbed testbed,
       List<Sender> senders)
       throws IOException {
-    Site site = new Site(chosen, testbed);
+    Site site = new Site(RunDirectory.create(chosen), testbed);
     Settings settings = site.withKeys(given, senders);
     Settings common =
         settings

@@ -34,12 +34,14 @@ public final class PlanCommand extends Subcommand {
 
   @Option(
       names = "--components",
+      paramLabel = "N",
       description = "Number of components that must all be available.",
       defaultValue = "1")
   private int components;
 
   @Option(
       names = "--replicas",
+      paramLabel = "N",
       description =
           "Number of replicas per component. This is also the number of hosts, as each host runs"
               + " one replica of every component.",
@@ -54,6 +56,7 @@ public final class PlanCommand extends Subcommand {
 
   @Option(
       names = "--probability",
+      paramLabel = "P",
       description = "Probability that a host fails on a given day. 0.01 is once in 100 days.",
       defaultValue = "0.01")
   private double probability;
@@ -67,6 +70,7 @@ public final class PlanCommand extends Subcommand {
 
   @Option(
       names = "--watchdogs",
+      paramLabel = "N",
       description =
           "Number of watchdogs, each on its own host. One is active, and the others are standbys.",
       defaultValue = "1")

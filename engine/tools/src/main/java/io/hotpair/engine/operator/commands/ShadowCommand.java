@@ -76,6 +76,7 @@ public final class ShadowCommand extends Subcommand {
 
   @Option(
       names = "--rules",
+      paramLabel = "VERSION",
       defaultValue = "-1",
       description = "Run the new build with this service version, and list the differences.")
   private int rules;

@@ -30,6 +30,9 @@ public record ShownPair(String component, Settings settings, List<String> hostNa
 
   private static final int MAX_PORT = 0xFFFF;
 
+  /** Replaces every start command in a development cluster. */
+  private static final String SUPERVISED = "# hotpair dev restarts it";
+
   /** Returns the clusters that a command's options select. */
   public static List<ShownPair> of(SettingsOptions options) {
     String start = options.toString();
@@ -40,6 +43,11 @@ public record ShownPair(String component, Settings settings, List<String> hostNa
     return options.chosen(system.components()).stream()
         .map(name -> new ShownPair(name, system.component(name), system.hosts(), start))
         .toList();
+  }
+
+  /** Returns a development cluster, whose processes nobody needs to start. */
+  public static ShownPair ofDevelopment(Settings settings) {
+    return new ShownPair("", settings, List.of(), SUPERVISED);
   }
 
   String cluster() {
@@ -122,6 +130,9 @@ public record ShownPair(String component, Settings settings, List<String> hostNa
   }
 
   private String command(String process, boolean doOptionsFit, String more) {
+    if (start.equals(SUPERVISED)) {
+      return SUPERVISED;
+    }
     return doOptionsFit
         ? "./hotpair " + process + start + more
         : "systemctl start hotpair-" + process;

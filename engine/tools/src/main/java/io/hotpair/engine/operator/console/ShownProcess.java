@@ -30,7 +30,8 @@ public record ShownProcess(String name, ProcessState state, Settings settings) {
     processes.forEach(
         (prefix, settings) -> {
           for (ProcessState state : ProcessState.of(directoryOf(settings))) {
-            String name = (prefix + " " + state.process().name()).strip();
+            String own = state.process().name();
+            String name = prefix.equals(own) ? own : (prefix + " " + own).strip();
             found.add(new ShownProcess(name, state, settings));
           }
         });

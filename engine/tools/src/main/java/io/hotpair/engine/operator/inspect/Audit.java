@@ -7,6 +7,7 @@ import io.hotpair.engine.operator.inspect.AuditTrail.Kind;
 import io.hotpair.engine.replay.JournalReplay;
 import io.hotpair.engine.replay.ReplayListener;
 import io.hotpair.engine.replay.ReplayOutput;
+import io.hotpair.engine.replay.ReplaySession;
 import io.hotpair.engine.replay.ReplayStart;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
@@ -30,7 +31,7 @@ final class Audit implements ReplayListener {
   private long lastSkipped;
   private long unknownSenders;
   private boolean hasOwnerOutputs;
-  private boolean hasOperations;
+  private boolean isNameSeen;
 
   Audit(AuditSource source, AuditSelection selection, AuditTrail trail) {
     this.source = source;
@@ -71,7 +72,8 @@ final class Audit implements ReplayListener {
       checkEnd();
       checkTrader();
       while (isConfirmationAhead() && step(bar)) {
-        // These records print nothing. They lead to a snapshot or an output that confirms the rest.
+        // These records print nothing. They lead to a stored digest or an output that confirms the
+        // rest.
       }
     } catch (Lines.ClosedException e) {
       throw e;
@@ -102,7 +104,7 @@ final class Audit implements ReplayListener {
 
   private boolean isConfirmationAhead() {
     return evidence.difference() == null
-        && (lacksCommit() || (lacksDigest() && evidence.hasSnapshotAhead()));
+        && (lacksCommit() || (lacksDigest() && evidence.hasDigestAhead()));
   }
 
   private boolean lacksCommit() {
@@ -145,7 +147,7 @@ final class Audit implements ReplayListener {
 
   /** A mistyped name or owner would give an empty trail. Call this once the period is replayed. */
   private void checkTrader() {
-    if (!hasOperations && !replay.hasName(selection.name)) {
+    if (!isNameSeen && !replay.hasName(selection.name)) {
       trail.warn(
           UNCONFIRMED,
           "The cluster has no session name "
@@ -156,10 +158,14 @@ final class Audit implements ReplayListener {
     }
 
     for (long owner : selection.owners) {
-      if (replay.lastOutputTo(owner) == 0) { // as for a trader without a fill
+      if (replay.lastOutputTo(owner) == 0) {
         trail.warn(
-            AuditTrail.Verdict.COMPLETE,
-            "Owner " + owner + " has never had an output. Check that it is the trader's id");
+            UNCONFIRMED,
+            "Owner "
+                + owner
+                + " has had no output up to "
+                + position()
+                + ". Check that it is the trader's id, or give --no-owner");
       }
     }
   }
@@ -200,7 +206,7 @@ final class Audit implements ReplayListener {
     if (lacksDigest()) {
       trail.warn(
           UNCONFIRMED,
-          "No snapshot confirms that this build responds as the nodes did after record "
+          "No stored digest confirms that this build responds as the nodes did after record "
               + evidence.digestMatched()
               + ". Run 'hotpair snapshot' on the node, and repeat the audit with an --until before"
               + " that snapshot");
@@ -226,6 +232,14 @@ final class Audit implements ReplayListener {
   public void onAnswer(Operation operation, DirectBuffer answer, int length) {
     if (operation.sequence() != lastSkipped && show(Kind.OPERATION, operation)) {
       trail.answer(operation, Sender.in(replay, operation.sessionId()), answer, length);
+    }
+  }
+
+  @Override
+  public void onSession(ReplaySession change) {
+    if (selection.includes(change.timestampNs()) && selection.name.equals(change.name())) {
+      isNameSeen = true;
+      trail.session(change);
     }
   }
 
@@ -256,8 +270,9 @@ final class Audit implements ReplayListener {
       return false;
     }
     needsDigest = operation.sequence();
-    hasOperations = true;
-    trail.operation(kind, operation, Sender.in(replay, operation.sessionId()));
+    isNameSeen = true;
+    String note = kind == Kind.IGNORED ? replay.whyIgnored(operation.sessionId()) : "";
+    trail.operation(kind, operation, Sender.in(replay, operation.sessionId()), note);
     return true;
   }
 

@@ -6,6 +6,7 @@ import io.hotpair.engine.internal.text.ServiceCodec;
 import io.hotpair.engine.operator.inspect.AuditRow.Column;
 import io.hotpair.engine.process.HexCodec;
 import io.hotpair.engine.replay.ReplayOutput;
+import io.hotpair.engine.replay.ReplaySession;
 import io.hotpair.engine.service.Operation;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -28,6 +29,9 @@ final class AuditTrail {
   private Verdict verdict = Verdict.COMPLETE;
 
   enum Kind {
+    LOGIN,
+    LOGIN_REFUSED,
+    CLOSE,
     OPERATION,
     ANSWER,
     OUTPUT,
@@ -61,11 +65,27 @@ final class AuditTrail {
     }
   }
 
-  void operation(Kind kind, Operation operation, Sender sender) {
+  void session(ReplaySession change) {
+    Kind kind = Kind.valueOf(change.kind().name());
+    counts.merge(kind, 1L, Long::sum);
+    AuditRow row =
+        new AuditRow(kind.name())
+            .at(change.sequence(), change.timestampNs())
+            .with(Column.SESSION, Long.toString(change.sessionId()))
+            .with(Column.SESSION_NAME, change.name())
+            .with(Column.CLIENT_KEY, change.clientKey());
+    print(withNote(row, change.reason()));
+  }
+
+  private static AuditRow withNote(AuditRow row, String note) {
+    return note.isEmpty() ? row : row.with(Column.NOTE, note);
+  }
+
+  void operation(Kind kind, Operation operation, Sender sender, String note) {
     StringBuilder json = new StringBuilder();
     codec.describeOperation(operation.buffer(), operation.offset(), operation.length(), json);
     String hex = HexCodec.hex(operation.buffer(), operation.offset(), operation.length());
-    printInSession(message(kind, json, hex), operation, sender);
+    printInSession(withNote(message(kind, json, hex), note), operation, sender);
   }
 
   void answer(Operation operation, Sender sender, DirectBuffer answer, int length) {

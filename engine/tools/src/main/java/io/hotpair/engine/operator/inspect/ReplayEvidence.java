@@ -3,6 +3,7 @@ package io.hotpair.engine.operator.inspect;
 import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.internal.storage.DigestFile;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.replay.JournalReplay;
 import io.hotpair.engine.replay.ReplayOutput;
@@ -15,14 +16,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
+import java.util.NavigableMap;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Compares a replay with what the node has stored, because another build can replay the same
- * journal differently. The output log confirms outputs. Answers are not stored, but a snapshot's
- * digest covers every earlier answer and output. Not thread-safe.
+ * journal differently. The output log confirms outputs. Answers are not stored, but a stored digest
+ * covers every earlier answer and output. Not thread-safe.
  */
 final class ReplayEvidence implements AutoCloseable {
   private final Deque<SnapshotStore.Entry> snapshotsAhead = new ArrayDeque<>();
@@ -32,8 +35,14 @@ final class ReplayEvidence implements AutoCloseable {
   /** Read in advance, because a running node deletes its snapshots during a long replay. */
   private final @Nullable Long newestDigest;
 
+  /**
+   * These confirm a period sooner than the next snapshot. A stale or torn one only fails to match.
+   */
+  private final NavigableMap<Long, Long> digests;
+
   private @Nullable JournalScan log;
   private LogState logState = LogState.ENDED;
+  private Map.@Nullable Entry<Long, Long> nextDigest;
   private long nextPosition;
   private long digestMatched;
   private long outputMatched;
@@ -51,6 +60,8 @@ final class ReplayEvidence implements AutoCloseable {
     new SnapshotStore(directory)
         .list().stream().filter(it -> it.sequence() > digestMatched).forEach(snapshotsAhead::push);
     newestDigest = hasSnapshotAhead() ? digestOf(snapshotsAhead.getLast()) : null;
+    digests = DigestFile.read(directory);
+    nextDigest = digests.higherEntry(digestMatched);
     nextPosition =
         start == null ? 1 : SnapshotFile.verify(start.path(), Pacer.none()).outputs() + 1;
     if (Files.isDirectory(Records.outputsIn(directory))) {
@@ -100,6 +111,10 @@ final class ReplayEvidence implements AutoCloseable {
     } else if (hasLostNextOutput()) {
       lastUnlogged = sequence; // the node may have published an output that this build omits
     }
+    if (nextDigest != null && nextDigest.getKey() == sequence) {
+      digestMatched = nextDigest.getValue() == replay.state().digest() ? sequence : digestMatched;
+      nextDigest = digests.higherEntry(sequence);
+    }
     while (hasSnapshotAhead() && snapshotsAhead.peek().sequence() == sequence) {
       compare(snapshotsAhead.pop(), replay);
     }
@@ -140,7 +155,11 @@ final class ReplayEvidence implements AutoCloseable {
     return difference;
   }
 
-  boolean hasSnapshotAhead() {
+  boolean hasDigestAhead() {
+    return nextDigest != null || hasSnapshotAhead();
+  }
+
+  private boolean hasSnapshotAhead() {
     return !snapshotsAhead.isEmpty();
   }
 

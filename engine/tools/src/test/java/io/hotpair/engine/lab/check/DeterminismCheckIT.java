@@ -53,6 +53,7 @@ class DeterminismCheckIT {
               ServiceKind.of(PlantedService.class.getName(), ""),
               "",
               source,
+              Optional.empty(),
               true,
               new PrintWriter(text, true));
     }

@@ -34,7 +34,8 @@ class ServiceMistakesIT {
     StringWriter text = new StringWriter();
     try (OperationSource source = FlowSources.open(FlowKind.RECORDED, Optional.of(file), 0, 2)) {
       ServiceKind service = ServiceKind.of(PlantedService.class.getName(), "");
-      boolean hasPassed = DeterminismCheck.run(service, "", source, false, new PrintWriter(text));
+      boolean hasPassed =
+          DeterminismCheck.run(service, "", source, Optional.empty(), false, new PrintWriter(text));
       assertEquals(isPassing, hasPassed, text::toString);
     }
     return text.toString();

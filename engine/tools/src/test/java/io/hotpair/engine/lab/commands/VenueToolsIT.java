@@ -14,10 +14,15 @@ import io.hotpair.engine.exchange.ExchangeService;
 import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.flow.SentOperation;
+import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.internal.text.JsonReader;
 import io.hotpair.engine.lab.drill.ProcessPair;
 import io.hotpair.engine.process.FrameWriter;
 import io.hotpair.engine.process.StateWatch;
+import io.hotpair.engine.replay.ReplayStart;
 import io.hotpair.engine.service.OperationGenerator;
+import io.hotpair.engine.service.Sender;
 import io.hotpair.engine.simulation.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,12 +30,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.agrona.ExpandableArrayBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -156,6 +165,134 @@ class VenueToolsIT {
     assertTrue(Pattern.compile(finding).matcher(text).find(), text);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"check", "simulate", "drill"})
+  void shouldSendQueriesAndNameTheCallbacksThatItNeverReached(String tool) throws Exception {
+    String text = run(0, tool, Venues.Reading.class, operations(new Venues.Turns()));
+
+    assertContains(text, "callbacks never reached: onTimer\n");
+    assertFalse(text.contains("WARNING") || text.contains("waits for all answers"), text);
+    assertEquals(
+        tool.equals("drill"),
+        Pattern.compile("queries answered [1-9].* refused 0").matcher(text).find(),
+        text);
+  }
+
+  @Test
+  void shouldTellThatALoadHadNoQueries() throws Exception {
+    assertContains(
+        run(0, "load", Venues.Reading.class, operations((random, operation) -> 1)),
+        "never reached: onQuery");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "check, CountingQueries, with the queries +DIFFERENT",
+    "check, CountingQueriesInDigest, changes its state.* in onQuery",
+    "simulate, CountingQueries, one-state-of-the-service",
+    "simulate, CountingQueriesInDigest, queries-change-nothing",
+    "drill, CountingQueries, not deterministic|differ",
+    "drill, Forgetful, snapshot"
+  })
+  void shouldFailAServiceWhoseQueriesOrSnapshotsChangeItsState(
+      String tool, String service, String finding) throws Exception {
+    String text =
+        run(
+            1,
+            tool,
+            Class.forName(Venues.class.getName() + "$" + service),
+            operations(new Venues.Turns()));
+
+    assertTrue(Pattern.compile(finding).matcher(text).find(), text);
+  }
+
+  @Test
+  void shouldLetSendersSendWithoutWaitingForEachOther() throws Exception {
+    Path history = directory.resolve("history");
+    run(0, "drill", Venues.Counter.class, operations(new Venues.Turns()), "--history=" + history);
+
+    assertTrue(overlaps(history) > 0, "the failover alone delays several answers");
+  }
+
+  @Test
+  void shouldKeepTheOrderIfAsked() throws Exception {
+    Path history = directory.resolve("history");
+    run(
+        0,
+        "drill",
+        Venues.Counter.class,
+        operations(new Venues.Turns()),
+        "--history=" + history,
+        "--strict-order");
+
+    assertEquals(0, overlaps(history));
+  }
+
+  /** Counts the operations that were sent after their predecessor, but before its answer. */
+  private static long overlaps(Path history) throws IOException {
+    List<Map<String, Object>> lines =
+        Files.readAllLines(history).stream().map(JsonReader::object).toList();
+    return IntStream.range(1, lines.size())
+        .filter(
+            i -> (long) lines.get(i).get("invokeNs") < (long) lines.get(i - 1).get("completeNs"))
+        .count();
+  }
+
+  @Test
+  void shouldKeepTheOrderOfALoadThatNeedsIt() throws Exception {
+    assertContains(
+        run(0, "load", Venues.Alternating.class, operations(new Venues.Turns())),
+        "when senders overtook each other");
+  }
+
+  @Test
+  @SuppressWarnings("try") // closing waits for the processes
+  void shouldStartFromAClustersSnapshot() throws Exception {
+    try (ProcessPair pair =
+        new ProcessPair(
+            cluster(), Settings.defaults().with(Setting.SERVICE, Venues.Aging.class.getName()))) {
+      pair.startAll();
+      assertEquals(
+          0,
+          CommandRun.of(
+                  "load",
+                  "--count=1000",
+                  "--config=" + pair.site().configOf("client"),
+                  operations(new Venues.Turns()))
+              .exitCode());
+      assertEquals(
+          0, CommandRun.of("snapshot", "--config=" + pair.site().configOf("node-0")).exitCode());
+    }
+    String snapshot = "--from-snapshot=" + cluster().resolve("node-0");
+    String carol =
+        operations(
+            new OperationGenerator() {
+              @Override
+              public int next(RandomGenerator random, MutableDirectBuffer operation) {
+                return 1;
+              }
+
+              @Override
+              public Sender sender() {
+                return Sender.named("carol");
+              }
+            });
+    Path file = new SnapshotStore(cluster().resolve("node-0")).list().get(0).path();
+    long takenNs = ReplayStart.of(file).timestampNs();
+    String today = "old fault on day " + TimeUnit.NANOSECONDS.toDays(takenNs);
+
+    assertContains(
+        run(1, "check", Venues.Aging.class, carol, snapshot), "after operation 1: ", today);
+    assertContains(run(1, "simulate", Venues.Aging.class, carol, snapshot), today);
+    assertContains(
+        run(0, "check", Venues.Aging.class, operations(new Venues.Turns()), snapshot),
+        "no differences");
+    assertContains(
+        run(0, "simulate", Venues.Aging.class, operations(new Venues.Turns()), snapshot),
+        " 0 failed");
+    assertContains(run(1, "check", Venues.Counter.class, carol, snapshot), "belongs to service");
+  }
+
   private static void assertNoWarning(String text) {
     assertFalse(text.contains(StateWatch.REMEDY), text);
   }
@@ -166,12 +303,12 @@ class VenueToolsIT {
 
   private String operations(OperationGenerator generator) throws IOException {
     Path file = directory.resolve("operations");
-    SplittableRandom random = new SplittableRandom(1);
-    ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+    Supplier<SentOperation> operations = SentOperation.from(generator);
     try (FrameWriter out = new FrameWriter(Files.newOutputStream(file))) {
       for (int i = 0; i < 100_000; i++) {
-        int length = generator.next(random, buffer);
-        out.write(generator.sender(), buffer, 0, length);
+        SentOperation next = operations.get();
+        out.write(next.queries());
+        out.write(next.sender(), new UnsafeBuffer(next.bytes()), 0, next.bytes().length);
       }
     }
     return "--operations=" + file;

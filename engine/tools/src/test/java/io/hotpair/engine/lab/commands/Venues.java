@@ -13,7 +13,9 @@ import io.hotpair.engine.service.SnapshotOutput;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
+import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -200,6 +202,93 @@ final class Venues {
     @Override
     public void readSnapshot(SnapshotInput input) {
       exchange.readSnapshot(input);
+    }
+  }
+
+  /** Alice and Bob take turns, and each sometimes sends a query. */
+  static final class Turns implements OperationGenerator {
+    private long count;
+
+    @Override
+    public int next(RandomGenerator random, MutableDirectBuffer operation) {
+      operation.putLong(0, count++);
+      return Long.BYTES;
+    }
+
+    @Override
+    public int nextQuery(RandomGenerator random, MutableDirectBuffer query) {
+      return random.nextInt(5) == 0 ? 1 : 0;
+    }
+
+    @Override
+    public Sender sender() {
+      return Sender.named(count % 2 == 0 ? "alice" : "bob");
+    }
+  }
+
+  /** Answers the queries of named senders. It has no timer to fire. */
+  static class Reading extends Counter {
+    @Override
+    public int onQuery(
+        long sessionId, DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
+      if (context.sessionName(sessionId).isEmpty()) {
+        throw new IllegalStateException("the query has no sender");
+      }
+      return 0;
+    }
+
+    @Override
+    public void onTimer(long correlationId, long timestampNs) {}
+  }
+
+  static class CountingQueries extends Counter {
+    @Override
+    public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
+      count++;
+      return 0;
+    }
+  }
+
+  static final class CountingQueriesInDigest extends CountingQueries {
+    @Override
+    public long digest() {
+      return count;
+    }
+  }
+
+  static class Forgetful extends Counter {
+    @Override
+    public void readSnapshot(SnapshotInput input) {
+      super.readSnapshot(input);
+      count = 0;
+    }
+  }
+
+  /** Has a fault that needs more operations than one test run has. */
+  static final class Aging extends Counter {
+    @Override
+    public int onOperation(Operation operation, MutableDirectBuffer answer) {
+      if (count >= 1000 && context.sessionName(operation.sessionId()).equals("carol")) {
+        context.scheduleTimer(1, operation.timestampNs() + 1);
+      }
+      return super.onOperation(operation, answer);
+    }
+
+    @Override
+    public void onTimer(long correlationId, long timestampNs) {
+      throw new IllegalStateException(
+          "old fault on day " + TimeUnit.NANOSECONDS.toDays(timestampNs));
+    }
+  }
+
+  /** Throws unless it gets the numbers in order. */
+  static final class Alternating extends Counter {
+    @Override
+    public int onOperation(Operation operation, MutableDirectBuffer answer) {
+      if (operation.buffer().getLong(operation.offset()) != count) {
+        throw new IllegalStateException("out of turn");
+      }
+      return super.onOperation(operation, answer);
     }
   }
 }

@@ -40,7 +40,12 @@ class DrillWarmUpTest {
 
   @Test
   void shouldLeaveRoomIfTheMachineOnlyJustKeepsUp() {
-    assertEquals(5_000, run(CHOOSING, 200_000, rate -> rate > 5_000 ? 4_000 : FAST_US).rate());
+    assertEquals(5_000, run(CHOOSING, 200_000, rate -> rate > 5_000 ? 8_000 : FAST_US).rate());
+  }
+
+  @Test
+  void shouldKeepTheRateIfOnlyTheSchedulerDelaysAnswers() {
+    assertEquals(10_000, run(CHOOSING, 200_000, rate -> 1_800).rate());
   }
 
   @Test

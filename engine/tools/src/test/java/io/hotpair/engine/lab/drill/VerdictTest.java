@@ -11,7 +11,9 @@ import io.hotpair.engine.lab.drill.proof.ClientHistory;
 import io.hotpair.engine.lab.drill.proof.OutputEvidence;
 import io.hotpair.engine.lab.drill.proof.ReferenceRun;
 import io.hotpair.engine.lab.harness.load.LoadResult;
+import io.hotpair.engine.lab.harness.load.QueryCounts;
 import io.hotpair.engine.lab.harness.runqueue.RunQueueLatency;
+import io.hotpair.engine.process.CallbackCoverage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -207,6 +209,7 @@ class VerdictTest {
         List.of(),
         0,
         0,
+        new Remarks(new CallbackCoverage(), new QueryCounts(), 0),
         troubles);
   }
 }

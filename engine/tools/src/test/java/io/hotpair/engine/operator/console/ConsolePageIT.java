@@ -71,7 +71,9 @@ class ConsolePageIT {
 
   @Test
   void shouldShowTheClocksButNoOperationsFromBeforeTheWindow() {
-    awaitHeadline("matching: a is primary, b is a hot standby: either host can fail safely.", "a");
+    awaitHeadline(
+        "matching: a is primary, b is a hot standby: either process can fail safely, but all nodes share one host.",
+        "a");
     system.load(64 * 30);
 
     String page = page("a");
@@ -94,7 +96,9 @@ class ConsolePageIT {
   @Test
   void shouldShowTheStagesAndTheRoundTripOfAGateway() throws IOException {
     ShownSystem.assumeInstalled("python3");
-    awaitHeadline("matching: a is primary, b is a hot standby: either host can fail safely.", "a");
+    awaitHeadline(
+        "matching: a is primary, b is a hot standby: either process can fail safely, but all nodes share one host.",
+        "a");
     system.startGateway();
     system.startGatewayClient();
 
@@ -137,7 +141,8 @@ class ConsolePageIT {
 
   @Test
   void shouldReportNoOutageThatItCannotSee() throws Exception {
-    String whole = "matching: a is primary, b is a hot standby: either host can fail safely.";
+    String whole =
+        "matching: a is primary, b is a hot standby: either process can fail safely, but all nodes share one host.";
     awaitHeadline(whole, ShownSystem.WATCHDOG);
 
     system.kill("console on " + ShownSystem.WATCHDOG);
@@ -166,7 +171,8 @@ class ConsolePageIT {
 
   @Test
   void shouldShowTheCorrectStateAfterEachFailure() throws Exception {
-    String whole = "matching: a is primary, b is a hot standby: either host can fail safely.";
+    String whole =
+        "matching: a is primary, b is a hot standby: either process can fail safely, but all nodes share one host.";
     awaitHeadline(whole, ShownSystem.WATCHDOG);
 
     system.kill("console on a");
@@ -189,7 +195,9 @@ class ConsolePageIT {
     assertTrue(page("b").contains("first answer"), "the failover is drawn");
 
     system.start("a", "node");
-    awaitHeadline("matching: b is primary, a is a hot standby: either host can fail safely.", "a");
+    awaitHeadline(
+        "matching: b is primary, a is a hot standby: either process can fail safely, but all nodes share one host.",
+        "a");
 
     system.kill("a"); // the hot standby
     awaitHeadline(alone, "b");

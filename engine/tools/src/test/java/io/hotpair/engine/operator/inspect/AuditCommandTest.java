@@ -9,11 +9,14 @@ import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.text.JsonReader;
 import io.hotpair.engine.kernel.state.AnswerOutput;
+import io.hotpair.engine.kernel.state.CloseRecord;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.kernel.state.RecordPlayer;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.replay.JournalMaker;
+import io.hotpair.engine.replay.JournalReplay;
+import io.hotpair.engine.service.CloseReason;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ServiceContext;
@@ -29,11 +32,14 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -44,7 +50,8 @@ import picocli.CommandLine;
 
 /** Audits a stopped node. Alice sends record 7, Bob sends record 8, and a timer is record 9. */
 class AuditCommandTest {
-  private static final String ALL = "7 OPERATION, 7 ANSWER, 7 OUTPUT, 8 OUTPUT, 9 OUTPUT, ";
+  private static final String ALL =
+      "4 LOGIN, 7 OPERATION, 7 ANSWER, 7 OUTPUT, 8 OUTPUT, 9 OUTPUT, ";
   private static final String OWNER = "--owner=1";
 
   @TempDir private Path temp;
@@ -210,18 +217,19 @@ class AuditCommandTest {
     snapshot();
     assertEquals(
         """
+        4 2026-01-01T00:00:00.004Z LOGIN session 1 key "desk"
         7 2026-01-01T00:00:00.007Z OPERATION session 1 key "desk" #1 {"hex":"61"}
         7 2026-01-01T00:00:00.007Z ANSWER session 1 key "desk" #1 {"hex":"6f6b"}
         7 2026-01-01T00:00:00.007Z OUTPUT owner 1 #1 {"hex":"66"}
         8 2026-01-01T00:00:00.008Z OUTPUT owner 1 #2 {"hex":"66"}
         9 2026-01-01T00:00:00.009Z OUTPUT owner 1 #3 {"hex":"74"}
         COMPLETE: session name alice, owners [1], from the start to record 9 at \
-        2026-01-01T00:00:00.009Z: operation 1, answer 1, output 3
+        2026-01-01T00:00:00.009Z: login 1, operation 1, answer 1, output 3
         """,
         ToolRun.fine(command(OWNER)));
     assertContains(
         ToolRun.fine(command(OWNER, "--format=csv", "--stream=trades")),
-        "sequence,time,kind,session,sessionName,clientKey,owner,stream,number,message,hex,note\n7,",
+        "sequence,time,kind,session,sessionName,clientKey,owner,stream,number,message,hex,note\n4,",
         "Z,ANSWER,\"'1\",\"alice\",\"desk\",,,1,\"{\"\"hex\"\":\"\"6f6b\"\"}\",0x6f6b,\n",
         "Z,OUTPUT,,,,,\"trades\",3,",
         "\n,,COMPLETE,,,,,,,,,\"session name");
@@ -234,7 +242,7 @@ class AuditCommandTest {
     send(1, 2);
     apply();
     assertTrail(0, "9 OUTPUT, COMPLETE", OWNER, "--since", timeOf(9), "--until", timeOf(9));
-    assertTrail(0, "7 OPERATION, 7 ANSWER, COMPLETE", "--no-owner", "--until", timeOf(7));
+    assertTrail(0, "4 LOGIN, 7 OPERATION, 7 ANSWER, COMPLETE", "--no-owner", "--until", timeOf(7));
   }
 
   @Test
@@ -244,7 +252,8 @@ class AuditCommandTest {
         assertTrail(1, ALL + "WARNING, INCOMPLETE", OWNER, "--until", timeOf(10)),
         "after record 9");
     assertTrail(1, "WARNING, INCOMPLETE", OWNER, "--since", timeOf(10));
-    assertContains(assertTrail(1, "7 OPERATION, 7 ANSWER, WARNING, INCOMPLETE"), "--owner");
+    assertContains(
+        assertTrail(1, "4 LOGIN, 7 OPERATION, 7 ANSWER, WARNING, INCOMPLETE"), "--owner");
   }
 
   @Test
@@ -272,12 +281,59 @@ class AuditCommandTest {
     snapshot();
     send(1, 3);
     snapshot();
-    assertTrail(0, ALL + "10 REPEAT, 11 SKIPPED, 13 IGNORED, COMPLETE", OWNER);
+    assertTrail(0, ALL + "10 REPEAT, 11 SKIPPED, 12 CLOSE, 13 IGNORED, COMPLETE", OWNER);
+    assertContains(
+        ToolRun.fine(command(OWNER)), "key \"desk\": CLIENT", "}: its session was closed");
     assertContains(
         assertTrail(1, "WARNING, INCOMPLETE", OWNER, "--since", timeOf(12) + 1), "is unknown");
     assertContains(
         ToolRun.fine("replay", node, "--service", build.getName(), "--of-session-name=alice"),
         "-> ignored name \"alice\"");
+  }
+
+  @Test
+  void shouldShowEachLoginAndCloseOnce() {
+    login(3, "other", "alice");
+    DirectBuffer takeover =
+        new NameRequest(NameAction.OPEN, "alice", state.generationOf("alice"), 4, 0).encode();
+    maker.session(4, "desk").record(RecordKind.SESSION_NAME, 4, takeover);
+    maker.record(RecordKind.SESSION_NAME, 4, takeover);
+    send(1, 2);
+    maker.plain(RecordKind.SESSION_CLOSE, 1, 0);
+    maker.record(RecordKind.SESSION_CLOSE, 4, CloseRecord.encode(CloseReason.TIMEOUT));
+    snapshot();
+
+    assertTrail(
+        0, ALL + "11 LOGIN_REFUSED, 13 CLOSE, 13 LOGIN, 15 IGNORED, 17 CLOSE, COMPLETE", OWNER);
+    assertContains(
+        ToolRun.fine(command(OWNER)),
+        "belongs to another key",
+        ": REPLACED",
+        "had been replaced",
+        ": TIMEOUT");
+  }
+
+  /** The build fails at record 9, which a replay up to the snapshot would reach. */
+  @Test
+  void shouldStopAtTheFirstStoredDigestAfterThePeriod() throws IOException {
+    snapshot();
+    build = Throwing.class;
+    String rows = "4 LOGIN, 7 OPERATION, 7 ANSWER, ";
+    assertTrail(3, rows + "WARNING, WARNING, UNCONFIRMED", "--no-owner", "--until", timeOf(7));
+    long digest;
+    try (JournalReplay replay =
+        JournalReplay.open(
+            new JournalReplay.Context().directory(node).service(new Venue()).toSequence(8))) {
+      replay.run();
+      digest = replay.state().digest();
+    }
+    ByteBuffer entry = ByteBuffer.allocate(16).order(ByteOrder.LITTLE_ENDIAN).putLong(8);
+
+    Files.write(node.resolve("DIGESTS"), entry.putLong(8, digest).array());
+    assertTrail(0, rows + "COMPLETE", "--no-owner", "--until", timeOf(7));
+
+    Files.write(node.resolve("DIGESTS"), entry.putLong(8, digest + 1).array());
+    assertTrail(3, rows + "WARNING, WARNING, UNCONFIRMED", "--no-owner", "--until", timeOf(7));
   }
 
   @Test
@@ -289,7 +345,8 @@ class AuditCommandTest {
     assertContains(
         assertTrail(1, ALL + "WARNING, INCOMPLETE", OWNER, "--until", timeOf(9) + 1),
         "forced promotion");
-    assertTrail(0, "7 OPERATION, 7 ANSWER, 7 OUTPUT, COMPLETE", OWNER, "--until", timeOf(7));
+    assertTrail(
+        0, "4 LOGIN, 7 OPERATION, 7 ANSWER, 7 OUTPUT, COMPLETE", OWNER, "--until", timeOf(7));
   }
 
   @Test
@@ -308,7 +365,11 @@ class AuditCommandTest {
     snapshot();
     assertContains(
         assertTrail(
-            1, "7 OPERATION, 7 ANSWER, 7 OUTPUT, WARNING, INCOMPLETE", OWNER, "--until", timeOf(7)),
+            1,
+            "4 LOGIN, 7 OPERATION, 7 ANSWER, 7 OUTPUT, WARNING, INCOMPLETE",
+            OWNER,
+            "--until",
+            timeOf(7)),
         "differs from the snapshot of record 9");
   }
 
@@ -342,7 +403,8 @@ class AuditCommandTest {
         "no timers");
     maker.close();
     ToolRun.damage(node.resolve("segments"), 7);
-    assertContains(assertTrail(1, "WARNING, WARNING, INCOMPLETE", OWNER), "failed after record 6");
+    assertContains(
+        assertTrail(1, "4 LOGIN, WARNING, WARNING, INCOMPLETE", OWNER), "failed after record 6");
   }
 
   @Test
@@ -390,8 +452,8 @@ class AuditCommandTest {
   void shouldWarnOfAMistypedNameOrOwner() {
     snapshot();
     assertContains(
-        assertTrail(0, "7 OPERATION, 7 ANSWER, WARNING, COMPLETE", "--owner=99"),
-        "Owner 99 has never");
+        assertTrail(3, "4 LOGIN, 7 OPERATION, 7 ANSWER, WARNING, UNCONFIRMED", "--owner=99"),
+        "Owner 99 has had no output");
     trader = "Alice";
     assertContains(assertTrail(3, "WARNING, UNCONFIRMED", "--no-owner"), "no session name Alice");
   }

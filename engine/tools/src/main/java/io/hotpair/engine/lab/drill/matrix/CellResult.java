@@ -3,6 +3,7 @@ package io.hotpair.engine.lab.drill.matrix;
 import io.hotpair.engine.lab.drill.Verdict;
 import io.hotpair.engine.lab.drill.proof.ClientEvidence;
 import io.hotpair.engine.lab.harness.load.Latencies;
+import io.hotpair.engine.process.CallbackCoverage;
 import io.hotpair.engine.report.Json;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -53,6 +54,10 @@ final class CellResult {
 
   boolean hasRunWithoutChange() {
     return verdicts.stream().anyMatch(it -> !it.hasStateChanged());
+  }
+
+  void addTo(CallbackCoverage coverage) {
+    verdicts.forEach(verdict -> coverage.add(verdict.remarks().coverage()));
   }
 
   List<String> problems() {

@@ -6,8 +6,10 @@ import io.hotpair.engine.lab.drill.Drill;
 import io.hotpair.engine.lab.drill.DrillPlan;
 import io.hotpair.engine.lab.drill.Fault;
 import io.hotpair.engine.lab.drill.KillTarget;
+import io.hotpair.engine.lab.drill.Screen;
 import io.hotpair.engine.lab.drill.Verdict;
 import io.hotpair.engine.lab.drill.WarmUpPlan;
+import io.hotpair.engine.process.CallbackCoverage;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.process.StateWatch;
@@ -50,6 +52,7 @@ public record Matrix(
     Path directory,
     Settings settings,
     Optional<Path> operations,
+    boolean isOrderStrict,
     boolean isChained,
     long faultForMs,
     Optional<Path> json) {
@@ -125,6 +128,9 @@ public record Matrix(
       out.println();
       out.println(StateWatch.WARNING);
     }
+    CallbackCoverage coverage = new CallbackCoverage();
+    results.forEach(result -> result.addTo(coverage));
+    coverage.text().ifPresent(text -> out.println(System.lineSeparator() + text));
     String[] kept = directory.toFile().list();
     if (kept != null && kept.length == 0) {
       Files.delete(directory);
@@ -204,7 +210,7 @@ public record Matrix(
   private boolean runDrill(DrillPlan drill, Path log, List<CellResult> results)
       throws IOException, InterruptedException {
     try (PrintWriter writer = new PrintWriter(Files.newBufferedWriter(log))) {
-      Verdict verdict = Drill.run(drill, writer, false);
+      Verdict verdict = Drill.run(drill, new Screen(writer, false));
       for (int i = 0; i < results.size(); i++) {
         results.get(i).add(verdict, i, results.size());
       }
@@ -221,6 +227,7 @@ public record Matrix(
         Optional.empty(),
         cell.service(),
         operations,
+        isOrderStrict,
         ownSeed,
         rate,
         rate * 2,

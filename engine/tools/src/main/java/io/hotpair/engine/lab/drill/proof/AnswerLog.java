@@ -4,6 +4,7 @@ import io.hotpair.engine.lab.harness.load.LoadObserver;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -23,6 +24,8 @@ public final class AnswerLog implements LoadObserver {
   private final AnswerStore store = new AnswerStore();
   private final SenderLog senders = new SenderLog();
   private final AtomicLong answered = new AtomicLong();
+  private final IntArrayList journalOrder = new IntArrayList();
+  private boolean isOrderStrict;
   private long repeated;
   private long outOfOrder;
   private int last;
@@ -48,6 +51,20 @@ public final class AnswerLog implements LoadObserver {
   @Override
   public void onSentBy(long number, long sessionId, long clientSequence) {
     senders.put((int) number, sessionId, clientSequence);
+  }
+
+  /** Requires the journal to have the operations of all senders in the order of their numbers. */
+  public void requireStrictOrder() {
+    isOrderStrict = true;
+  }
+
+  boolean isOrderStrict() {
+    return isOrderStrict;
+  }
+
+  /** Returns the numbers of the recorded operations, in the journal's order. */
+  IntArrayList journalOrder() {
+    return journalOrder;
   }
 
   SenderLog senders() {
@@ -78,6 +95,7 @@ public final class AnswerLog implements LoadObserver {
   void recorded(long clientSequence, long sequence) {
     if (clientSequence > 0 && clientSequence <= capacity()) {
       recordOf[(int) clientSequence] = sequence;
+      journalOrder.addInt((int) clientSequence);
     }
   }
 

@@ -14,13 +14,11 @@ import java.util.PriorityQueue;
  * service, and needs no search for a valid order.
  */
 public final class RealTimeOrder {
-  /**
-   * Iterates over one client's journaled operations. The journal contains these operations in the
-   * order in which the client sent them.
-   */
+  /** Iterates over one client's operations in the journal's order. */
   private static final class Client {
     private final long sessionId;
     private final AnswerLog answers;
+    private int position;
     private long sequence;
 
     Client(ClientHistory history) {
@@ -29,10 +27,9 @@ public final class RealTimeOrder {
     }
 
     boolean advance() {
-      do {
-        sequence++;
-      } while (sequence <= answers.capacity() && answers.recordOf(sequence) == 0);
-      return sequence <= answers.capacity();
+      boolean hasNext = position < answers.journalOrder().size();
+      sequence = hasNext ? answers.journalOrder().getInt(position++) : 0;
+      return hasNext;
     }
 
     long record() {

@@ -113,8 +113,11 @@ public final class ReferenceRun implements AnswerOutput {
   private void begin(SnapshotFile snapshot, ReplicatedState state) {
     snapshot.restore(state);
     if (!answers.senders().isEmpty()) {
-      uncompared = answers.senders().lastIn(state);
-      applied.set(1, (int) uncompared + 1);
+      applied.or(answers.senders().containedIn(state));
+      if (answers.isOrderStrict()) { // the state forgets sessions that were closed long ago
+        applied.set(1, Math.max(1, applied.length()));
+      }
+      uncompared = applied.cardinality();
       return;
     }
     snapshot.forEachSession(
@@ -134,12 +137,20 @@ public final class ReferenceRun implements AnswerOutput {
         compare(clientSequence, sequence, buffer, length);
       }
     } else if (session.isRemote()) {
-      // The senders are the only clients, and the journal must have their operations in order.
+      // The senders are the only clients.
+      int number = answers.senders().numberOf(session.id(), clientSequence);
       int next = Math.max(1, applied.length());
-      if (answers.senders().matches(next, session.id(), clientSequence)) {
-        compare(next, sequence, buffer, length);
-      } else {
+      if (answers.isOrderStrict() && number != next) {
         mismatch("record " + sequence + " of " + session.sender() + " is not operation " + next);
+      } else if (number == 0) {
+        mismatch(
+            "record "
+                + sequence
+                + " of "
+                + session.sender()
+                + " is no operation that was waiting for an answer");
+      } else {
+        compare(number, sequence, buffer, length);
       }
     }
   }

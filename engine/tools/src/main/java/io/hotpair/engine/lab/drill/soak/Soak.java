@@ -202,6 +202,7 @@ public final class Soak implements LoadObserver {
         screen.line(sample.text());
       }
       requireAnswered(await(load, 1));
+      load.queries().textFor(ServiceKind.of(plan.settings())).ifPresent(screen::line);
     }
     result.put("samples", samples.stream().map(SoakSample::json).toList());
     screen.line(ResourceGrowthCheck.rule());

@@ -1,6 +1,7 @@
 package io.hotpair.engine.lab.drill.soak;
 
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.process.ServiceKind;
 import java.nio.file.Path;
@@ -30,9 +31,11 @@ public record SoakPlan(
     boolean isKept,
     Optional<Path> json,
     Settings settings,
-    Optional<Path> operations) {
+    Optional<Path> operations,
+    boolean isOrderStrict) {
   OperationSource open(long count) {
-    return ServiceKind.of(settings).open(operations, seed, count);
+    return FlowSources.ordered(
+        ServiceKind.of(settings).open(operations, seed, count), isOrderStrict);
   }
 
   boolean isOfWindows() {

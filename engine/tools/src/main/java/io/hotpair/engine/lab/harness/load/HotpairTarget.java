@@ -3,6 +3,7 @@ package io.hotpair.engine.lab.harness.load;
 import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.client.HotpairClient;
+import io.hotpair.engine.flow.Query;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.StateWatch;
 import java.util.concurrent.TimeUnit;
@@ -11,6 +12,7 @@ import java.util.function.IntSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** A load target that uses {@link HotpairClient}. */
 public final class HotpairTarget implements LoadTarget, AnswerListener {
@@ -20,15 +22,18 @@ public final class HotpairTarget implements LoadTarget, AnswerListener {
           + " channel, group, ports and interface as this command";
 
   private final AnswerSink sink;
+  private final QueryCounts queries;
   private final HotpairClient client;
 
   /** Connects, and waits until the session is open. */
   public HotpairTarget(ClientContext context, AnswerSink sink) {
-    this(context, sink, () -> false);
+    this(context, sink, new QueryCounts(), () -> false);
   }
 
-  HotpairTarget(ClientContext context, AnswerSink sink, BooleanSupplier isStopped) {
+  HotpairTarget(
+      ClientContext context, AnswerSink sink, QueryCounts queries, BooleanSupplier isStopped) {
     this.sink = sink;
+    this.queries = queries;
     client = HotpairClient.connect(context.listener(this));
     try {
       awaitOpen(client, client::poll, isStopped);
@@ -77,6 +82,22 @@ public final class HotpairTarget implements LoadTarget, AnswerListener {
   public long offer(DirectBuffer buffer, int offset, int length) {
     long number = client.offer(buffer, offset, length);
     return number > 0 ? number : NO_ROOM;
+  }
+
+  @Override
+  public void query(Query query) {
+    client.query(new UnsafeBuffer(query.bytes()), 0, query.bytes().length);
+  }
+
+  @Override
+  public void onQueryAnswer(
+      long query, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
+    queries.add(false);
+  }
+
+  @Override
+  public void onQueryRefused(long query, String reason) {
+    queries.add(true);
   }
 
   @Override

@@ -31,6 +31,7 @@ public final class LoadRunner extends OpenLoop implements Runnable {
   private final Planner planner;
   private final OperationSource source;
   private final LoadObserver observer;
+  private final QueryCounts queries = new QueryCounts();
   private Supplier<List<HotpairClient>> clients = List::of;
   private volatile long sessionId;
   private volatile Throwable failure;
@@ -76,11 +77,13 @@ public final class LoadRunner extends OpenLoop implements Runnable {
   private LoadTarget open(LoadTarget.AnswerSink sink) {
     if (source.senders().isEmpty()) {
       HotpairTarget target =
-          new HotpairTarget(new ClientContext().settings(settings), sink, this::isStopping);
+          new HotpairTarget(
+              new ClientContext().settings(settings), sink, queries, this::isStopping);
       clients = () -> List.of(target.client());
       return target;
     }
-    SendersTarget target = new SendersTarget(settings, source, sink, observer, this::isStopping);
+    SendersTarget target =
+        new SendersTarget(settings, source, sink, observer, queries, this::isStopping);
     clients = target::clients;
     return target;
   }
@@ -96,6 +99,10 @@ public final class LoadRunner extends OpenLoop implements Runnable {
   /** Returns the first session's id, or 0 before the session is open. */
   public long sessionId() {
     return sessionId;
+  }
+
+  public QueryCounts queries() {
+    return queries;
   }
 
   /** Adds up a counter of each sender's last client. Call this after the load. */

@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.harness.load;
 
+import io.hotpair.engine.flow.Query;
 import org.agrona.DirectBuffer;
 
 /**
@@ -32,6 +33,9 @@ public interface LoadTarget extends AutoCloseable {
    * #NO_ROOM}.
    */
   long offer(DirectBuffer buffer, int offset, int length);
+
+  /** Sends a query if there is room for it. The load does not wait for its answer. */
+  default void query(Query query) {}
 
   /** Performs any pending work. Returns 0 if the caller may idle. */
   int poll();

@@ -195,6 +195,9 @@ public class OpenLoop implements AutoCloseable {
         }
       }
       LoadTarget target = targets.get((int) ((offeredBefore + done) % targets.size()));
+      for (int q = 0; isFirstTry && q < source.queries().size(); q++) {
+        target.query(source.queries().get(q));
+      }
       if (target.offer(operation, 0, operationLength) < 0) {
         late += isFirstTry ? 1 : 0;
         return false;

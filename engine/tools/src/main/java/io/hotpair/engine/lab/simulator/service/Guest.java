@@ -1,5 +1,8 @@
 package io.hotpair.engine.lab.simulator.service;
 
+import io.hotpair.engine.flow.Query;
+import io.hotpair.engine.flow.SentOperation;
+import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.BytesOperation;
@@ -21,6 +24,7 @@ import io.hotpair.journal.sbe.RecordKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -35,10 +39,13 @@ final class Guest {
    */
   static final long TIMER_ID = Long.MAX_VALUE;
 
+  private static final long UNKNOWN = Long.MIN_VALUE;
+
   private final UserService supply;
   private final ReplicatedService service;
   private final StateWatch watch;
   private final List<String> mistakes = new ArrayList<>();
+  private final long instance;
   private ServiceContext node;
   private ReplicatedState state;
   private SenderSessions sessions;
@@ -47,27 +54,40 @@ final class Guest {
   private long hash;
   private long nowNs;
 
+  /** What the service's time is ahead of the simulated time, if it continues a snapshot. */
+  private long shiftNs;
+
   private record Timer(long id, long deadlineNs) {}
 
   Guest(UserService supply) {
     this.supply = supply;
     service = supply.create();
+    instance = supply.instances().incrementAndGet();
     watch = new StateWatch(service);
   }
 
   void start(ServiceContext context) {
     node = context;
-    call("its start", () -> state = new ReplicatedState(service, AnswerOutput.NONE, 1));
+    ReplicatedService covered = supply.operations().coverage().watch(service);
+    call("its start", () -> state = new ReplicatedState(covered, AnswerOutput.NONE, 1));
     state.watchReads(mistakes::add);
     state.onInvalidLength(mistakes::add);
     sessions = new SenderSessions(state, this::apply);
-    followTimer(null);
+    Optional<SnapshotFile> start = supply.operations().start();
+    if (start.isPresent()) {
+      call("its start", () -> start.get().restore(state));
+      sequence = start.get().sequence();
+      shiftNs = UNKNOWN;
+    } else {
+      followTimer(null);
+    }
   }
 
   /** Applies the user's next operation at the time of a simulated operation. */
   void onOperation(Operation carrier) {
     Timer before = begin(carrier.timestampNs());
-    UserOperations.Sent next = supply.operations().after(applied++);
+    SentOperation next = supply.operations().after(applied++);
+    next.queries().forEach(query -> query(query, carrier.sessionId()));
     Session session = sessionOf(next.sender(), carrier.sessionId());
     SenderSessions.lockOutWarning(next.sender(), session).ifPresent(supply.operations()::warn);
     int length = next.bytes().length;
@@ -82,6 +102,23 @@ final class Guest {
             .by(session.id(), session.lastClientSequence() + 1));
     hash = Mix.of(hash, state.digest());
     followTimer(before);
+  }
+
+  /** Every instance opens the sender's session, but only some run the query, as in a cluster. */
+  private void query(Query query, long client) {
+    Session session = sessionOf(query.sender(), client);
+    if (Mix.of(instance, applied) % 2 == 0) {
+      call(
+          "a query",
+          () ->
+              sessions
+                  .query(session, query, Guest::onChangingQuery)
+                  .ifPresent(supply.operations()::warn));
+    }
+  }
+
+  private static void onChangingQuery(String mistake) {
+    throw new Violation("queries-change-nothing", "the service " + mistake);
   }
 
   /** An operation without a sender takes the name or the link of the simulated client. */
@@ -119,9 +156,13 @@ final class Guest {
    * Sets the time and the service version for the next records. Returns the node's timer, or null.
    */
   private Timer begin(long timestampNs) {
-    nowNs = timestampNs;
-    Timer before = earliestTimer();
-    int version = supply.versionAfter(applied, service.rulesVersion());
+    Timer before = shiftNs == UNKNOWN ? null : earliestTimer();
+    if (shiftNs == UNKNOWN) {
+      shiftNs = supply.operations().start().orElseThrow().header().timestampNs() - timestampNs;
+    }
+    nowNs = timestampNs + shiftNs;
+    int version =
+        Math.max(state.rules().service(), supply.versionAfter(applied, service.rulesVersion()));
     RuleVersions due = new RuleVersions(ReplicatedState.RULES, version);
     if (!due.equals(state.rules())) {
       state.at(1, ++sequence, nowNs);
@@ -151,7 +192,9 @@ final class Guest {
     if (first == null) {
       node.cancelTimer(TIMER_ID);
     } else if (!first.equals(before)) {
-      node.scheduleTimer(TIMER_ID, first.deadlineNs());
+      // The bounds keep an extreme deadline from overflowing.
+      node.scheduleTimer(
+          TIMER_ID, Math.max(0, Math.min(first.deadlineNs(), Long.MAX_VALUE / 2)) - shiftNs);
     }
   }
 
@@ -168,6 +211,8 @@ final class Guest {
     boolean isOperation = what.equals(ServiceRun.OPERATION);
     try {
       watch.run(isOperation, callback);
+    } catch (Violation e) {
+      throw e;
     } catch (RuntimeException e) {
       String where = isOperation ? what + " " + applied : what;
       throw new Violation(
@@ -187,10 +232,11 @@ final class Guest {
   }
 
   void writeSnapshot(SnapshotOutput output) {
-    UnsafeBuffer frame = new UnsafeBuffer(new byte[3 * Long.BYTES]);
+    UnsafeBuffer frame = new UnsafeBuffer(new byte[4 * Long.BYTES]);
     frame.putLong(0, applied);
     frame.putLong(Long.BYTES, sequence);
     frame.putLong(2 * Long.BYTES, hash);
+    frame.putLong(3 * Long.BYTES, shiftNs);
     output.frame(frame, 0, frame.capacity());
     sessions.writeSnapshot(output);
     state.writeSnapshot(output);
@@ -203,6 +249,7 @@ final class Guest {
           applied = frame.getLong(offset);
           sequence = frame.getLong(offset + Long.BYTES);
           hash = frame.getLong(offset + 2 * Long.BYTES);
+          shiftNs = frame.getLong(offset + 3 * Long.BYTES);
         });
     sessions.readSnapshot(input);
     state.readSnapshot(input);

@@ -1,9 +1,13 @@
 package io.hotpair.engine.lab.simulator.service;
 
 import io.hotpair.engine.flow.SenderList;
+import io.hotpair.engine.flow.SentOperation;
+import io.hotpair.engine.internal.snapshot.SnapshotFile;
+import io.hotpair.engine.process.CallbackCoverage;
 import io.hotpair.engine.process.StateWatch;
 import io.hotpair.engine.service.Sender;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
@@ -14,36 +18,50 @@ public final class UserOperations {
   /** More than one run can use. */
   public static final int MAX_COUNT = 10_000;
 
-  /** An operation and its sender. */
-  @SuppressWarnings("ArrayRecordComponent") // never compared or changed
-  public record Sent(Sender sender, byte[] bytes) {}
-
-  private final List<Sent> operations;
+  private final List<SentOperation> operations;
   private final String link;
+  private final Optional<SnapshotFile> start;
+  private final CallbackCoverage coverage = new CallbackCoverage();
   private final AtomicLong reached = new AtomicLong();
   private volatile boolean hasStateChanged;
   private volatile String warning = "";
 
   /** If {@code link} is not empty, all operations arrive over that link. */
-  public UserOperations(List<Sent> operations, String link) {
+  public UserOperations(List<SentOperation> operations, String link) {
+    this(operations, link, Optional.empty());
+  }
+
+  /** Also gives a cluster's snapshot, which replaces the service's empty state. */
+  public UserOperations(List<SentOperation> operations, String link, Optional<SnapshotFile> start) {
+    this.start = start;
     SenderList senders = new SenderList();
     operations.forEach(each -> senders.add(each.sender()));
     this.operations = List.copyOf(operations);
     this.link = link;
   }
 
-  public static List<Sent> anonymous(List<byte[]> operations) {
-    return operations.stream().map(bytes -> new Sent(Sender.ANONYMOUS, bytes)).toList();
+  public static List<SentOperation> anonymous(List<byte[]> operations) {
+    return operations.stream()
+        .map(bytes -> new SentOperation(Sender.ANONYMOUS, bytes, List.of()))
+        .toList();
   }
 
   /** Returns the operation that follows {@code applied} others. The list repeats. */
-  Sent after(long applied) {
+  SentOperation after(long applied) {
     reached.accumulateAndGet(applied + 1, Math::max);
     return operations.get((int) (applied % operations.size()));
   }
 
   String link() {
     return link;
+  }
+
+  Optional<SnapshotFile> start() {
+    return start;
+  }
+
+  CallbackCoverage coverage() {
+    return coverage;
   }
 
   void onStateChanged() {
@@ -56,7 +74,7 @@ public final class UserOperations {
 
   /** Returns the reasons why the runs have tested less than they appear to. */
   public List<String> warnings() {
-    return Stream.of(warning, hasStateChanged ? "" : StateWatch.WARNING)
+    return Stream.of(coverage.text().orElse(""), warning, hasStateChanged ? "" : StateWatch.WARNING)
         .filter(text -> !text.isEmpty())
         .toList();
   }

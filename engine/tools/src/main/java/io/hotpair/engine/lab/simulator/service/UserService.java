@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
@@ -17,12 +18,14 @@ import java.util.function.Supplier;
  * @param operations the operations that the service receives, repeated as often as needed.
  * @param seed the run's seed, which decides on the switch of the service version.
  * @param inUse the instances that have yet to free their resources.
+ * @param instances the number of instances that the run has created.
  */
 public record UserService(
     Supplier<ReplicatedService> services,
     UserOperations operations,
     long seed,
-    Set<ReplicatedService> inUse) {
+    Set<ReplicatedService> inUse,
+    AtomicLong instances) {
   /** Most runs apply more operations than this. */
   private static final int LATEST_SWITCH = 200;
 
@@ -34,7 +37,7 @@ public record UserService(
   }
 
   public UserService(Supplier<ReplicatedService> services, UserOperations operations) {
-    this(services, operations, 0, newInstanceSet());
+    this(services, operations, 0, newInstanceSet(), new AtomicLong());
   }
 
   private static Set<ReplicatedService> newInstanceSet() {
@@ -47,7 +50,7 @@ public record UserService(
 
   /** Returns a copy that tracks the instances of one simulation run. */
   public UserService forOneRun(long runSeed) {
-    return new UserService(services, operations, runSeed, newInstanceSet());
+    return new UserService(services, operations, runSeed, newInstanceSet(), new AtomicLong());
   }
 
   /**

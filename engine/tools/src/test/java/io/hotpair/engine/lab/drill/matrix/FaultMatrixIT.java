@@ -113,6 +113,7 @@ class FaultMatrixIT {
             directory.resolve("m"),
             settings,
             Optional.empty(),
+            false,
             isChained,
             FAULT_MS,
             Optional.of(directory.resolve("matrix.json")));

@@ -96,7 +96,23 @@ class ReferenceRunTest {
   }
 
   @Test
+  void shouldFollowTheJournalsOrderIfTheSendersAreConcurrent() {
+    answerAll(3);
+    answers.onSentBy(1, RecordedPair.SESSION_ID + 1, 1);
+    answers.onSentBy(2, RecordedPair.SESSION_ID, 1);
+    answers.onSentBy(3, RecordedPair.SESSION_ID, 2);
+    answers.onSentBy(1, RecordedPair.SESSION_ID, 3);
+    assertEquals(0, run().mismatched());
+    assertEquals(List.of(2, 3, 1), answers.journalOrder());
+
+    answers.onSentBy(3, RecordedPair.SESSION_ID + 1, 2);
+
+    assertContains(run().firstMismatch(), "is no operation that was waiting");
+  }
+
+  @Test
   void shouldRequireTheOrderAcrossSenders() {
+    answers.requireStrictOrder();
     answerAll(3);
     for (int i = 1; i <= 3; i++) {
       answers.onSentBy(i, RecordedPair.SESSION_ID, i);

@@ -1,0 +1,45 @@
+package io.hotpair.engine.command;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** Finds the word that a mistyped one was meant to be. */
+@NullMarked
+final class Spelling {
+  private Spelling() {}
+
+  /** Returns the nearest word that is at most two edits away, or that begins like the typed one. */
+  static Optional<String> nearest(String typed, Collection<String> words) {
+    String lower = typed.toLowerCase(Locale.ROOT);
+    int limit = Math.min(2, lower.length() / 2);
+    return words.stream()
+        .filter(
+            word -> edits(lower, word) <= limit || (lower.length() > 2 && word.startsWith(lower)))
+        .min(Comparator.comparingInt(word -> edits(lower, word)));
+  }
+
+  /** Counts inserted, deleted, replaced and swapped letters. */
+  private static int edits(String one, String other) {
+    int[][] edits = new int[one.length() + 1][other.length() + 1];
+    for (int i = 0; i <= one.length(); i++) {
+      for (int j = 0; j <= other.length(); j++) {
+        if (i == 0 || j == 0) {
+          edits[i][j] = i + j;
+          continue;
+        }
+        int replaced = edits[i - 1][j - 1] + (one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
+        edits[i][j] = Math.min(replaced, 1 + Math.min(edits[i - 1][j], edits[i][j - 1]));
+        if (i > 1
+            && j > 1
+            && one.charAt(i - 1) == other.charAt(j - 2)
+            && one.charAt(i - 2) == other.charAt(j - 1)) {
+          edits[i][j] = Math.min(edits[i][j], 1 + edits[i - 2][j - 2]);
+        }
+      }
+    }
+    return edits[one.length()][other.length()];
+  }
+}

@@ -1,0 +1,84 @@
+package io.hotpair.engine.lab.commands;
+
+import io.hotpair.engine.command.OptionChecks;
+import io.hotpair.engine.command.ServiceOptions;
+import io.hotpair.engine.command.SettingsOptions;
+import io.hotpair.engine.command.Subcommand;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.lab.dev.DevCluster;
+import io.hotpair.engine.lab.dev.DevDirectory;
+import io.hotpair.engine.operator.console.ConsoleServer;
+import io.hotpair.engine.process.CommandException;
+import io.hotpair.engine.process.EndSignals;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Runs a local cluster for development. */
+@NullMarked
+@Command(
+    name = "dev",
+    description = {
+      "Runs your service on a local cluster, for development. Starts a watchdog, two nodes and the console as processes on the loopback interface, and restarts any that you kill.",
+      "Clients connect with hotpair.channel = unicast. Ctrl-C stops the cluster, and the same command starts it again with its data."
+    })
+public final class DevCommand extends Subcommand {
+  /** These would move a process or a socket off the loopback interface, or out of the directory. */
+  private static final List<Setting> CHOSEN =
+      List.of(
+          Setting.NODES,
+          Setting.OBSERVERS,
+          Setting.WATCHDOGS,
+          Setting.WATCHDOG_HOST,
+          Setting.INTERFACE,
+          Setting.CHANNEL,
+          Setting.STATUS_LISTEN,
+          Setting.NODE_ID,
+          Setting.WATCHDOG_ID,
+          Setting.DIR,
+          Setting.REGISTER_CREATE);
+
+  @Mixin private SettingsOptions options;
+  @Mixin private ServiceOptions service;
+
+  @Option(
+      names = "--dir",
+      paramLabel = "DIR",
+      defaultValue = "hotpair-dev",
+      description = "The directory for the data and the logs (default: ${DEFAULT-VALUE}).")
+  private Path directory;
+
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      defaultValue = ConsoleServer.DEFAULT_PORT,
+      description = "The console's HTTP port (default: ${DEFAULT-VALUE}).")
+  private int port;
+
+  @Override
+  public Integer call() throws Exception {
+    OptionChecks.requireIn(spec, "--port", port, 1, 0xFFFF);
+    if (options.isOfSystem()) {
+      throw new CommandException(
+          "--system does not work here, because this command runs one cluster. Give --service and --jar");
+    }
+    Settings settings = service.over(options.settings());
+    for (Setting setting : CHOSEN) {
+      if (settings.isGiven(setting)) {
+        throw settings.refuse(
+            setting, "a development cluster chooses this setting itself. Remove it");
+      }
+    }
+    AtomicBoolean isEnding = new AtomicBoolean();
+    EndSignals.handle(() -> isEnding.set(true));
+    try (DevDirectory own = new DevDirectory(directory)) {
+      new DevCluster(own, settings, port, this::printLine).run(isEnding::get);
+    }
+    return 0;
+  }
+}

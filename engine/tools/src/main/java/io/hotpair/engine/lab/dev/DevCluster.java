@@ -1,0 +1,200 @@
+package io.hotpair.engine.lab.dev;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.host.PortSearch;
+import io.hotpair.engine.lab.harness.ChildProcess;
+import io.hotpair.engine.lab.harness.PairObserver;
+import io.hotpair.engine.lab.harness.ProcessFleet;
+import io.hotpair.engine.lab.harness.Site;
+import io.hotpair.engine.lab.harness.Testbed;
+import io.hotpair.engine.process.CommandException;
+import io.hotpair.engine.process.Polling;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Runs a watchdog, two nodes and the console, and restarts those that are killed. Not thread-safe.
+ */
+public final class DevCluster {
+  private static final String CONSOLE = "console";
+  private static final long STEP_MS = 20;
+  private static final long RESTART_NS = TimeUnit.SECONDS.toNanos(1);
+  private static final long SLOW_START_NS = TimeUnit.SECONDS.toNanos(45);
+  private static final int PORTS = 100;
+
+  /** A clean exit, and the codes for SIGHUP, SIGINT, SIGKILL and SIGTERM. */
+  private static final Set<Integer> KILLED = Set.of(0, 129, 130, 137, 143);
+
+  private final Site site;
+  private final PairObserver observer;
+  private final ProcessFleet fleet;
+  private final int consolePort;
+  private final Consumer<String> out;
+  private final Map<String, Long> restartsAtNs = new HashMap<>();
+  private long unreadySinceNs = System.nanoTime();
+  private boolean isReady;
+  private int primary = -1;
+
+  public DevCluster(
+      DevDirectory directory, Settings settings, int consolePort, Consumer<String> out)
+      throws IOException {
+    this.consolePort = consolePort;
+    this.out = out;
+    // The usual ports, so that a client needs only one setting.
+    int base = settings.getInt(Setting.PORT_BASE);
+    if (!PortSearch.isFree(base, base + PORTS)) {
+      throw new CommandException(
+          "the UDP ports from "
+              + base
+              + " on are in use, probably by another cluster. Stop it, or give this command and its clients another hotpair.port.base");
+    }
+    // A multicast socket would listen on all interfaces.
+    Settings own = settings.with(Setting.PORT_BASE, base).with(Setting.CHANNEL, "unicast");
+    site = Site.ofPairIn(directory.path(), own, Testbed.LOOPBACK, List.of());
+    observer = new PairObserver(site.pair());
+    fleet = new ProcessFleet(site.directory(), (name, isFirst) -> command(name));
+  }
+
+  private List<String> command(String name) {
+    if (!name.equals(CONSOLE)) {
+      return site.command(name, isNew());
+    }
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                CONSOLE,
+                "--end-with-stdin",
+                "--port=" + consolePort,
+                "--config=" + site.configOf(Site.WATCHDOG)));
+    site.pair().nodeIds().forEach(id -> arguments.add("--and=" + site.configOf(Site.nameOf(id))));
+    return site.testbed().command(CONSOLE, arguments);
+  }
+
+  /** A watchdog that has lost its register must rebuild it from the nodes, and create none. */
+  private boolean isNew() {
+    return !Files.exists(site.pair().directoryOf(Site.WATCHDOG).resolve("register"))
+        && site.pair().nodeIds().stream()
+            .noneMatch(id -> Files.exists(site.pair().directoryOf(id).resolve("MEMBERSHIP")));
+  }
+
+  /**
+   * Runs the cluster until {@code isEnding} is true, and always stops its processes.
+   *
+   * @throws CommandException if a process fails.
+   */
+  public void run(BooleanSupplier isEnding) throws InterruptedException {
+    out.accept(
+        "A cluster for development only: all its processes share this machine, and use only the loopback interface.");
+    out.accept("Its data and logs are in " + site.directory() + ". Ctrl-C stops it.");
+    out.accept(
+        "Clients need -Dhotpair.channel=unicast, or the settings in "
+            + site.configOf(Testbed.CLIENT)
+            + ".");
+    observer.skipEarlierEvents();
+    try {
+      site.processes().forEach(fleet::start);
+      fleet.start(CONSOLE);
+      Polling.until(isEnding, Polling.FOREVER, STEP_MS, this::step);
+      out.accept("stopping");
+    } finally {
+      stop();
+    }
+    out.accept("stopped. The same command starts the cluster again, with its data.");
+  }
+
+  /** The watchdog stops first, so that the shutdown causes no failover. */
+  private void stop() throws InterruptedException {
+    try {
+      String[] names = fleet.all().stream().map(ChildProcess::name).toArray(String[]::new);
+      fleet.end(Arrays.copyOf(names, Math.min(1, names.length)));
+      fleet.end(names);
+    } finally {
+      fleet.destroyAll();
+    }
+  }
+
+  private void step() {
+    observer.poll();
+    fleet.all().stream().filter(process -> !process.isAlive()).forEach(this::revive);
+    int now = observer.primary();
+    if (now >= 0 && observer.role(now).equals("primary") && now != primary) {
+      if (primary >= 0) {
+        out.accept("failover: " + Site.nameOf(now) + " is primary");
+      }
+      primary = now;
+    }
+    boolean wasReady = isReady;
+    isReady = restartsAtNs.isEmpty() && observer.isFullyRedundant() && now == primary;
+    if (isReady && !wasReady) {
+      printReady();
+    }
+    if (isReady) {
+      unreadySinceNs = System.nanoTime();
+    } else if (System.nanoTime() - unreadySinceNs > SLOW_START_NS) {
+      unreadySinceNs = System.nanoTime();
+      out.accept("not ready yet. The console at " + consoleUrl() + " and the .out files say why");
+    }
+  }
+
+  private void printReady() {
+    long pid = fleet.process(Site.nameOf(primary)).pid();
+    out.accept(
+        "ready: "
+            + Site.nameOf(primary)
+            + " is primary, and "
+            + Site.nameOf(observer.otherThan(primary))
+            + " is a hot standby. Console: "
+            + consoleUrl());
+    out.accept("  to kill the primary: kill -9 " + pid);
+  }
+
+  private String consoleUrl() {
+    return "http://127.0.0.1:" + consolePort;
+  }
+
+  /** Waits before a restart, because Ctrl-C may reach the processes before it reaches this one. */
+  private void revive(ChildProcess process) {
+    String name = process.name();
+    Long dueNs = restartsAtNs.get(name);
+    if (dueNs == null) {
+      restartsAtNs.put(name, System.nanoTime() + RESTART_NS);
+      if (PairObserver.nodeOf(name) >= 0) {
+        observer.onGone(PairObserver.nodeOf(name), System.nanoTime());
+      }
+    } else if (System.nanoTime() - dueNs >= 0) {
+      requireKilled(process);
+      restartsAtNs.remove(name);
+      out.accept("restarting " + name + ", which was killed");
+      fleet.start(name);
+    }
+  }
+
+  private void requireKilled(ChildProcess process) {
+    if (!KILLED.contains(process.exitCode())) {
+      String remedy =
+          process.name().equals(CONSOLE)
+              ? "Choose another --port"
+              : "If you have changed the service, delete "
+                  + site.directory()
+                  + " to start with an empty state";
+      throw new CommandException(
+          process.name()
+              + " has failed: "
+              + process.lastLine()
+              + " (see "
+              + site.directory().resolve(process.name() + ".out")
+              + "). "
+              + remedy);
+    }
+  }
+}
