@@ -398,7 +398,10 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     advancedNs.addAndGet(duration.toNanos());
     await(
         "the due timers have fired",
-        () -> hasPrimary() && Arrays.stream(nodes).noneMatch(node -> node.hasTimerDueAt(targetNs)));
+        () ->
+            hasPrimary()
+                && watchdog.view().members().stream()
+                    .noneMatch(it -> nodes[it.nodeId()].hasTimerDueAt(targetNs)));
   }
 
   private long nowNs() {

@@ -11,6 +11,7 @@ import io.hotpair.engine.service.SnapshotOutput;
 import java.time.Duration;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -55,6 +56,20 @@ class AdvanceTimeTest {
 
   private long add() {
     return pair.ask(new UnsafeBuffer(new byte[1])).getLong(0);
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldNotWaitForAnIsolatedNode() {
+    add();
+    pair.awaitLevel();
+    int standby = 1 - pair.primary();
+    pair.partition(standby, 1 - standby);
+    pair.partition(standby, TestPair.WATCHDOG);
+
+    pair.advanceTime(Duration.ofDays(1));
+
+    assertEquals(1, add());
   }
 
   @Test

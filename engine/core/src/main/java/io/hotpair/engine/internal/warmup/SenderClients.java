@@ -234,7 +234,8 @@ public final class SenderClients implements AutoCloseable {
         throw new IllegalStateException(
             "the service closes every session of "
                 + sender
-                + " before its first operation. Name a sender and a client key that the service accepts");
+                + " before its first operation. Name a sender and a client key that the service accepts"
+                + (isOrderStrict ? "" : ", or give --strict-order"));
       }
       HotpairClient closed = client;
       client = open(); // first, so that the shared streams stay open

@@ -59,6 +59,10 @@ public final class DrillCommand extends Subcommand {
   private static final int MAX_REPEAT = 1_000;
   private static final int MAX_RESTART_MS = 600_000;
   private static final int FLOW_SECONDS = 12;
+
+  /** About how long a load continues beyond its count if its kill is late. */
+  private static final int EXTENSION_SECONDS = 5;
+
   private static final int WARM_UP_SECONDS = 10;
   private static final int MAX_WARM_UP_SECONDS = 3_600;
   private static final int SECONDS_PER_KILL = 6;
@@ -348,7 +352,7 @@ public final class DrillCommand extends Subcommand {
         system,
         carried,
         file,
-        order.isStrictFor(carried, file, this::printLine),
+        order.isStrictFor(carried, file, operations + rate * EXTENSION_SECONDS, this::printLine),
         seed,
         rate,
         operations,

@@ -115,7 +115,7 @@ public final class LoadCommand extends Subcommand {
     long warmUpNs = plan.intendedNs(plan.warmUpCount());
     Gaps gaps = new Gaps(TimeUnit.MILLISECONDS.toNanos(gapMs), warmUpNs);
     boolean isStrict =
-        order.isStrictFor(service, file, isJson ? this::printError : this::printLine);
+        order.isStrictFor(service, file, most, isJson ? this::printError : this::printLine);
     try (OperationSource source = FlowSources.ordered(service.open(file, seed, most), isStrict);
         LoadTrace traced = trace == null ? null : LoadTrace.create(trace);
         HistogramLog log = histogramLog == null ? null : new HistogramLog(histogramLog, warmUpNs)) {

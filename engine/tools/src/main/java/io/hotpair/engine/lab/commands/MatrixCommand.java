@@ -13,6 +13,7 @@ import io.hotpair.engine.process.EndSignals;
 import io.hotpair.engine.process.ServiceKind;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -128,7 +129,11 @@ public final class MatrixCommand extends Subcommand {
             kept,
             settings,
             played,
-            order.isStrictFor(ServiceKind.of(settings), played, this::printError),
+            order.isStrictFor(
+                ServiceKind.of(settings),
+                played,
+                rate * TimeUnit.MINUTES.toSeconds(1),
+                this::printError),
             isChained,
             faultForMs,
             Optional.ofNullable(json));

@@ -18,9 +18,9 @@ final class OrderOption {
   private boolean isGiven;
 
   /** Returns whether the order must be strict, and tells the user if that limits the rate. */
-  boolean isStrictFor(ServiceKind service, Optional<Path> file, Consumer<String> out) {
+  boolean isStrictFor(ServiceKind service, Optional<Path> file, long count, Consumer<String> out) {
     Optional<String> why =
-        isGiven ? Optional.of("of --strict-order") : SenderOrder.whyStrict(service, file);
+        isGiven ? Optional.of("of --strict-order") : SenderOrder.whyStrict(service, file, count);
     why.ifPresent(
         reason ->
             out.accept(

@@ -159,7 +159,8 @@ public final class SoakCommand extends Subcommand {
         Optional.ofNullable(json),
         windows > 0 ? withoutSchedule(settings) : withSchedule(settings, seconds),
         played,
-        order.isStrictFor(ServiceKind.of(settings), played, this::printLine));
+        order.isStrictFor(
+            ServiceKind.of(settings), played, Math.max(1, rate * seconds), this::printLine));
   }
 
   /**

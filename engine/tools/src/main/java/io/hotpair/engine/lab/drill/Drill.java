@@ -124,9 +124,8 @@ public final class Drill {
             "not all nodes had their roles within " + START_TIMEOUT_S + " s of the start");
       }
       screen.note("started", system.describe());
-      if (plan.warmUp()
-          .isEnabled()) { // The nodes' own warm-up would compete with the first steps, and make the
-        // machine look
+      if (plan.warmUp().isEnabled()) {
+        // The nodes' own warm-up would compete with the first steps, and make the machine look
         // slow.
         until(system::isWarm, plan.warmUp().seconds());
       }
@@ -156,6 +155,7 @@ public final class Drill {
     LoadRunner load = clients.get(0).load();
     AnswerLog answers = clients.get(0).answers();
     system.poll();
+    snapshots.poll();
     kills.step();
     if (!faults.isDone()) {
       faults.step(kills.isSettled());
@@ -198,14 +198,15 @@ public final class Drill {
     if (!queries.isEmpty()) {
       coverage.reach(CallbackCoverage.ON_QUERY);
     }
-    if (snapshots.isAnyRestored()) {
+    if (snapshots.isAnyTried()) {
       coverage.reach(CallbackCoverage.WRITE_SNAPSHOT);
       coverage.reach(CallbackCoverage.READ_SNAPSHOT);
     }
     return new Remarks(
         coverage,
         queries,
-        system.components().stream().mapToInt(DrilledComponent::unplannedRemovals).sum());
+        system.components().stream().mapToInt(DrilledComponent::unplannedRemovals).sum(),
+        plan.isOrderStrict());
   }
 
   private Verdict judge(List<ClientHistory> histories, RunQueueLatency runQueue)

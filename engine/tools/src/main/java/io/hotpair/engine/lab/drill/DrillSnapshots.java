@@ -52,20 +52,32 @@ final class DrillSnapshots {
   }
 
   private boolean isTaken(Node node) {
-    SnapshotRequest request = requests.get(node);
-    if (request == null) {
-      request =
+    if (!requests.containsKey(node)) {
+      SnapshotRequest request =
           SnapshotRequest.of(new SnapshotStore(node.component().site().directoryOf(node.name())));
       request.make();
       requests.put(node, request);
     }
-    if (!takenAtNs.containsKey(node) && request.isDone()) {
-      takenAtNs.put(node, System.nanoTime());
-      request
-          .failure()
-          .ifPresent(why -> failures.add(node.title() + " could not take a snapshot: " + why));
-    }
     return takenAtNs.containsKey(node);
+  }
+
+  /** Notices the responses, also of a node that a failover has spared its kill. */
+  void poll() {
+    requests.forEach(
+        (node, request) -> {
+          if (!takenAtNs.containsKey(node) && request.isDone()) {
+            takenAtNs.put(node, System.nanoTime());
+            request
+                .failure()
+                .ifPresent(
+                    why -> failures.add(node.title() + " could not take a snapshot: " + why));
+          }
+        });
+  }
+
+  /** Returns whether a node has written a snapshot and read it, if only to test it. */
+  boolean isAnyTried() {
+    return !failures.isEmpty() || isAnyRestored();
   }
 
   boolean hasAnyIn(String process) {
@@ -76,7 +88,7 @@ final class DrillSnapshots {
   }
 
   /** Returns whether any node has started from a snapshot. */
-  boolean isAnyRestored() {
+  private boolean isAnyRestored() {
     return system.components().stream()
         .flatMap(each -> each.observer().events().stream())
         .anyMatch(DrillSnapshots::isRestore);
@@ -88,7 +100,9 @@ final class DrillSnapshots {
 
   /** Returns what to add to the message about a process that has failed. */
   String suspicion() {
-    return isAnyRestored() ? " (a node had started from a snapshot: " + REMEDY + ")" : "";
+    return isAnyRestored()
+        ? " ('hotpair check' tests the service's determinism, snapshots and queries)"
+        : "";
   }
 
   /** Call this after the processes have ended. */

@@ -28,7 +28,7 @@ final class KillDriver {
    */
   private static final long SUCCESSOR_SERVES_NS = 1_000_000_000;
 
-  /** The target takes its snapshot after one in this many of the operations before its kill. */
+  /** The target takes its snapshot once the state has about one in this many of its operations. */
   private static final int SNAPSHOT_SHARE = 4;
 
   private final DrillPlan plan;

@@ -12,7 +12,8 @@ import org.jspecify.annotations.NullMarked;
  * @param unplannedRemovals how often a node left the view without a kill or a fault
  */
 @NullMarked
-public record Remarks(CallbackCoverage coverage, QueryCounts queries, int unplannedRemovals) {
+public record Remarks(
+    CallbackCoverage coverage, QueryCounts queries, int unplannedRemovals, boolean isOrderStrict) {
   List<String> lines() {
     List<String> lines = new ArrayList<>();
     queries.text().ifPresent(lines::add);

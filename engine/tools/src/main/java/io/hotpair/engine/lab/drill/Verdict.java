@@ -146,6 +146,10 @@ public record Verdict(
     accounts.ifPresent(it -> lines.add(it.text()));
     faults.forEach(fault -> lines.add(fault.text()));
     lines.addAll(saturation.describe(load));
+    if (saturation.isTailSaturated() && remarks.isOrderStrict()) {
+      lines.add(
+          "the likely cause is the strict order, in which each change of sender takes a round trip");
+    }
     lines.add(
         (saturation.isTailSaturated() ? "" : "of which ")
             + "waiting for a core, caused by the machine: "

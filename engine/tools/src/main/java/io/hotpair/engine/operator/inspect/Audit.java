@@ -239,6 +239,7 @@ final class Audit implements ReplayListener {
   public void onSession(ReplaySession change) {
     if (selection.includes(change.timestampNs()) && selection.name.equals(change.name())) {
       isNameSeen = true;
+      needsDigest = change.sequence(); // another build may close other sessions
       trail.session(change);
     }
   }

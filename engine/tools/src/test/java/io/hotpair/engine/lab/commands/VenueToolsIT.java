@@ -18,7 +18,9 @@ import io.hotpair.engine.flow.SentOperation;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.text.JsonReader;
 import io.hotpair.engine.lab.drill.ProcessPair;
+import io.hotpair.engine.lab.harness.load.SenderOrder;
 import io.hotpair.engine.process.FrameWriter;
+import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.process.StateWatch;
 import io.hotpair.engine.replay.ReplayStart;
 import io.hotpair.engine.service.OperationGenerator;
@@ -243,6 +245,18 @@ class VenueToolsIT {
     assertContains(
         run(0, "load", Venues.Alternating.class, operations(new Venues.Turns())),
         "when senders overtook each other");
+  }
+
+  @Test
+  void shouldFindASessionThatIsClosedLateInTheFlow() throws IOException {
+    operations(new Venues.Turns());
+    ServiceKind service = ServiceKind.of(Venues.ClosingLate.class.getName(), "");
+    Optional<Path> file = Optional.of(directory.resolve("operations"));
+
+    assertEquals(Optional.empty(), SenderOrder.whyStrict(service, file, 40_000));
+    assertEquals(
+        Optional.of("the service closes senders' sessions"),
+        SenderOrder.whyStrict(service, file, 60_000));
   }
 
   @Test

@@ -291,4 +291,14 @@ final class Venues {
       return super.onOperation(operation, answer);
     }
   }
+
+  static final class ClosingLate extends Counter {
+    @Override
+    public int onOperation(Operation operation, MutableDirectBuffer answer) {
+      if (count == 50_000) {
+        context.closeSession(operation.sessionId());
+      }
+      return super.onOperation(operation, answer);
+    }
+  }
 }

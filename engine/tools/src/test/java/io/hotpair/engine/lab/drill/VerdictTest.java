@@ -209,7 +209,7 @@ class VerdictTest {
         List.of(),
         0,
         0,
-        new Remarks(new CallbackCoverage(), new QueryCounts(), 0),
+        new Remarks(new CallbackCoverage(), new QueryCounts(), 0, false),
         troubles);
   }
 }

@@ -404,7 +404,8 @@ class AuditCommandTest {
     maker.close();
     ToolRun.damage(node.resolve("segments"), 7);
     assertContains(
-        assertTrail(1, "4 LOGIN, WARNING, WARNING, INCOMPLETE", OWNER), "failed after record 6");
+        assertTrail(1, "4 LOGIN, WARNING, WARNING, WARNING, INCOMPLETE", OWNER),
+        "failed after record 6");
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.hotpair.engine.lab.harness.load;
 
 import io.hotpair.engine.flow.OperationSource;
-import io.hotpair.engine.flow.SentOperation;
 import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.Session;
@@ -10,9 +9,11 @@ import io.hotpair.engine.process.ServiceRun;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.Sender;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,27 +25,22 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Finds out whether a service needs its senders' operations in the flow's order. It applies the
- * flow's beginning to an instance in this process, and lets the senders overtake each other.
+ * flow to an instance in this process, and lets the senders overtake each other.
  */
 @NullMarked
 public final class SenderOrder {
-  private static final int TRIED_OPERATIONS = 10_000;
-  private static final int MAX_IN_FLIGHT = 256;
+  private static final int MAX_TRIED_OPERATIONS = 1_000_000;
+  private static final int MEAN_IN_FLIGHT = 256;
 
   private SenderOrder() {}
 
-  /** Returns the reason why the senders cannot send concurrently, if there is one. */
-  public static Optional<String> whyStrict(ServiceKind service, Optional<Path> file) {
+  /** Returns the reason why the senders cannot send this many operations concurrently, if any. */
+  public static Optional<String> whyStrict(ServiceKind service, Optional<Path> file, long count) {
     if (service.sendersIn(file).size() < 2) {
       return Optional.empty();
     }
-    List<SentOperation> operations;
-    try (OperationSource source = service.open(file, 1, TRIED_OPERATIONS)) {
-      operations = overtaking(SentOperation.allOf(source));
-    }
-    try {
-      return ServiceInstances.use(
-              service.newService(), instance -> closesSession(instance, operations))
+    try (OperationSource source = service.open(file, 1, Math.min(count, MAX_TRIED_OPERATIONS))) {
+      return ServiceInstances.use(service.newService(), instance -> closesSession(instance, source))
           ? Optional.of("the service closes senders' sessions")
           : Optional.empty();
     } catch (RuntimeException | AssertionError | LinkageError e) {
@@ -53,24 +49,7 @@ public final class SenderOrder {
     }
   }
 
-  /** Reorders the operations as {@code SenderClients} may: a sender's first one keeps its place. */
-  private static List<SentOperation> overtaking(List<SentOperation> operations) {
-    SplittableRandom random = new SplittableRandom(1);
-    Set<Sender> known = new HashSet<>();
-    int from = 0;
-    for (int i = 0; i < operations.size(); i++) {
-      boolean isFirst = known.add(operations.get(i).sender());
-      if (isFirst || random.nextInt(MAX_IN_FLIGHT) == 0) {
-        Map<Sender, Integer> ranks = new HashMap<>();
-        operations.subList(from, i).forEach(it -> ranks.putIfAbsent(it.sender(), -ranks.size()));
-        operations.subList(from, i).sort(Comparator.comparing(it -> ranks.get(it.sender())));
-        from = i + 1;
-      }
-    }
-    return operations;
-  }
-
-  private static boolean closesSession(ReplicatedService service, List<SentOperation> operations) {
+  private static boolean closesSession(ReplicatedService service, OperationSource source) {
     MutableBoolean hasClosed = new MutableBoolean();
     AnswerOutput output =
         new AnswerOutput() {
@@ -81,9 +60,35 @@ public final class SenderOrder {
         };
     ServiceRun run = new ServiceRun(service, "", output, (what, call) -> call.run());
     run.begin(service.rulesVersion());
-    for (SentOperation each : operations) {
-      run.apply(List.of(), each.sender(), new UnsafeBuffer(each.bytes()), 0, each.bytes().length);
+    SplittableRandom random = new SplittableRandom(1);
+    Set<Sender> known = new HashSet<>();
+    Map<Sender, List<byte[]>> inFlight = new LinkedHashMap<>();
+    UnsafeBuffer buffer = new UnsafeBuffer(new byte[source.longest()]);
+    for (int length;
+        !hasClosed.value && (length = source.next(buffer, 0)) != OperationSource.END; ) {
+      // As in SenderClients, a sender's first operation keeps its place.
+      boolean isFirst = known.add(source.sender());
+      if (isFirst || random.nextInt(MEAN_IN_FLIGHT) == 0) {
+        applyLastSenderFirst(inFlight, run);
+      }
+      inFlight
+          .computeIfAbsent(source.sender(), any -> new ArrayList<>())
+          .add(Arrays.copyOf(buffer.byteArray(), length));
+      if (isFirst) {
+        applyLastSenderFirst(inFlight, run);
+      }
     }
+    applyLastSenderFirst(inFlight, run);
     return hasClosed.value;
+  }
+
+  private static void applyLastSenderFirst(Map<Sender, List<byte[]>> inFlight, ServiceRun run) {
+    List<Sender> senders = new ArrayList<>(inFlight.keySet());
+    Collections.reverse(senders);
+    for (Sender sender : senders) {
+      for (byte[] operation : inFlight.remove(sender)) {
+        run.apply(List.of(), sender, new UnsafeBuffer(operation), 0, operation.length);
+      }
+    }
   }
 }
