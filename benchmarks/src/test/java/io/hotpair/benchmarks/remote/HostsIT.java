@@ -320,6 +320,8 @@ class HostsIT {
           assertTrue(output.contains("\nhotpair: " + error), output);
           assertEquals(before, state());
         });
+    String output = bench("--host a,b,refusing").expect(1);
+    assertFalse(output.contains("Copying"), output);
     assertFalse(Files.exists(report));
   }
 

@@ -166,6 +166,8 @@ public final class SimulateCommand extends Subcommand {
     if (user.isPresent() && failed == 0) {
       printf("the longest run applied your first %d operations%n", user.operations().reached());
       user.operations().warnings().forEach(this::printLine);
+    } else if (user.isPresent() && user.operations().hasQueries()) {
+      printLine("if the nodes' states differ, 'hotpair check' tells whether a query is the cause");
     }
     return failed == 0 ? 0 : 1;
   }

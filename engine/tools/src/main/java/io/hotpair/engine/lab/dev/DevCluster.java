@@ -44,6 +44,7 @@ public final class DevCluster {
   private long unreadySinceNs = System.nanoTime();
   private boolean isReady;
   private int primary = -1;
+  private int printedRemovals;
 
   public DevCluster(
       DevDirectory directory, Settings settings, int consolePort, Consumer<String> out)
@@ -126,6 +127,11 @@ public final class DevCluster {
   private void step() {
     observer.poll();
     fleet.all().stream().filter(process -> !process.isAlive()).forEach(this::revive);
+    for (; printedRemovals < observer.removals(); printedRemovals++) {
+      out.accept(
+          Site.nameOf(observer.removal(printedRemovals).nodeId())
+              + " has died or stalled, and has left the view");
+    }
     int now = observer.primary();
     if (now >= 0 && observer.role(now).equals("primary") && now != primary) {
       if (primary >= 0) {
@@ -184,13 +190,12 @@ public final class DevCluster {
       String remedy =
           process.name().equals(CONSOLE)
               ? "Choose another --port"
-              : "If you have changed the service, delete "
-                  + site.directory()
-                  + " to start with an empty state";
+              : "Fix the cause, and give the same --service as before. To start with an empty state, delete "
+                  + site.directory();
       throw new CommandException(
           process.name()
               + " has failed: "
-              + process.lastLine()
+              + process.lastLine().replaceFirst("^hotpair: (\\S+ has stopped: )?", "")
               + " (see "
               + site.directory().resolve(process.name() + ".out")
               + "). "

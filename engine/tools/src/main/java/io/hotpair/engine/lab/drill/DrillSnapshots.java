@@ -18,7 +18,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class DrillSnapshots {
-  private static final String REMEDY = "'hotpair check' finds state that a snapshot loses";
+  private static final String REMEDY =
+      "'hotpair check' finds state that writeSnapshot or readSnapshot loses";
 
   private final DrilledSystem system;
   private final Map<Node, SnapshotRequest> requests = new LinkedHashMap<>();
@@ -70,7 +71,9 @@ final class DrillSnapshots {
             request
                 .failure()
                 .ifPresent(
-                    why -> failures.add(node.title() + " could not take a snapshot: " + why));
+                    why ->
+                        failures.add(
+                            node.title() + " could not take a snapshot: " + why + ". " + REMEDY));
           }
         });
   }

@@ -86,7 +86,7 @@ final class KillDriver {
                 + fleet.start(name).pid());
       }
     }
-    if (client.isMeasuring() && isKillDue()) {
+    if (client.isFlowing() && isKillDue()) {
       plannedKills++;
       ChildProcess process = fleet.process(target());
       long atNs = System.nanoTime();
@@ -126,6 +126,7 @@ final class KillDriver {
         && answers.answered() > dueAt / SNAPSHOT_SHARE
         && (succession.isUnderWay() ? isSucceeded() : isSettled())
         && snapshots.areTakenIn(target())
+        && client.isMeasuring()
         && load.offered() >= dueAt;
   }
 

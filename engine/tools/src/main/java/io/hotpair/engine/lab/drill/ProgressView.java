@@ -59,7 +59,7 @@ final class ProgressView {
     PairSite site = entry.site();
     List<String> roles =
         site.replicaIds().stream()
-            .map(id -> site.letterOf(id) + " " + entry.observer().role(id))
+            .map(id -> site.letterOf(id) + " " + entry.observer().role(id).replace('_', ' '))
             .toList();
     screen.status(
         bar,

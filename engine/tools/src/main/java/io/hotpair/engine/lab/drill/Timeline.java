@@ -29,15 +29,21 @@ record Timeline(Screen screen, PairSite site) {
    */
   void onGap(FailoverGap each) {
     if (each.gap().isKnown() && !each.failover().kill().isWatchdog()) {
+      String node = site.letterOf(each.gap().nodeId());
+      double ms = each.firstAnswerMicros() / 1_000;
       screen.step(
           each.gap().toNs(),
           "resumed",
           String.format(
+              Locale.ROOT, "%safter %.1f ms, with answers from %s", site.prefix(), ms, node));
+      print(
+          each.gap().toNs(),
+          "answers",
+          String.format(
               Locale.ROOT,
-              "%safter %.1f ms, with answers from %s (longest gap %.1f ms)",
-              site.prefix(),
-              each.firstAnswerMicros() / 1_000,
-              site.letterOf(each.gap().nodeId()),
+              "resume from %s, %.1f ms after the kill; longest gap %.1f ms",
+              node,
+              ms,
               each.gapMicros() / 1_000));
     }
   }

@@ -168,7 +168,7 @@ public record Verdict(
                   + " began with a snapshot",
               counts().uncompared()));
     }
-    if (!hasStateChanged()) {
+    if (!hasStateChanged() && isOk()) { // a broken snapshot also hides changes
       lines.add(StateWatch.WARNING);
     }
     return lines;

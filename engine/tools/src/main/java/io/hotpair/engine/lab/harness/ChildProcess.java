@@ -88,10 +88,13 @@ public final class ChildProcess implements AutoCloseable {
     }
   }
 
-  /** Returns the last line of the process's output, for reporting why it exited. */
+  /**
+   * Returns the last line of the process's output that is no stack frame, to report why it exited.
+   */
   public String lastLine() {
     try {
-      List<String> lines = Files.readAllLines(output);
+      List<String> lines =
+          Files.readAllLines(output).stream().filter(line -> !line.startsWith("\t")).toList();
       return lines.isEmpty() ? "(no output)" : lines.get(lines.size() - 1);
     } catch (IOException e) {
       return "(its output " + output + " cannot be read: " + e.getMessage() + ")";

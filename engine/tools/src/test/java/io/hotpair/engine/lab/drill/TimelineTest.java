@@ -49,7 +49,8 @@ class TimelineTest {
   void shouldReportWhenAnswersResumeAfterAKill() {
     String said = gapAfter("node-0", "primary");
 
-    assertTrue(said.contains("after 3.0 ms, with answers from B (longest gap 3.5 ms)"), said);
+    assertTrue(said.contains("after 3.0 ms, with answers from B"), said);
+    assertTrue(said.contains("resume from B, 3.0 ms after the kill; longest gap 3.5 ms"), said);
   }
 
   @Test

@@ -52,6 +52,10 @@ public final class UserOperations {
     return operations.get((int) (applied % operations.size()));
   }
 
+  public boolean hasQueries() {
+    return operations.stream().anyMatch(each -> !each.queries().isEmpty());
+  }
+
   String link() {
     return link;
   }
