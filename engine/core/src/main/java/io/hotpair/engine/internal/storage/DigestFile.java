@@ -84,7 +84,10 @@ public final class DigestFile {
     return ByteBuffer.allocate(entries * ENTRY_LENGTH).order(ByteOrder.LITTLE_ENDIAN);
   }
 
-  /** Returns the digests by sequence, or none if the directory has no readable file. */
+  /**
+   * Returns the digests by sequence, or none if the directory has no readable file. The first one
+   * of a sequence counts, because a later one comes from a replay, possibly by another build.
+   */
   public static NavigableMap<Long, Long> read(Path directory) {
     NavigableMap<Long, Long> digests = new TreeMap<>();
     try {
@@ -92,7 +95,7 @@ public final class DigestFile {
           ByteBuffer.wrap(Files.readAllBytes(directory.resolve(NAME)))
               .order(ByteOrder.LITTLE_ENDIAN);
       while (entries.remaining() >= ENTRY_LENGTH) {
-        digests.put(entries.getLong(), entries.getLong());
+        digests.putIfAbsent(entries.getLong(), entries.getLong());
       }
     } catch (IOException e) {
       // A backup has none, and neither has the directory of an earlier release.

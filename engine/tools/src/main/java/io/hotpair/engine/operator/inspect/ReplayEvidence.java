@@ -112,8 +112,10 @@ final class ReplayEvidence implements AutoCloseable {
       lastUnlogged = sequence; // the node may have published an output that this build omits
     }
     if (nextDigest != null && nextDigest.getKey() == sequence) {
-      digestMatched = nextDigest.getValue() == replay.state().digest() ? sequence : digestMatched;
-      nextDigest = digests.higherEntry(sequence);
+      boolean isEqual = nextDigest.getValue() == replay.state().digest();
+      digestMatched = isEqual ? sequence : digestMatched;
+      // After a mismatch, a later match may come from another build that has replayed the journal.
+      nextDigest = isEqual ? digests.higherEntry(sequence) : null;
     }
     while (hasSnapshotAhead() && snapshotsAhead.peek().sequence() == sequence) {
       compare(snapshotsAhead.pop(), replay);

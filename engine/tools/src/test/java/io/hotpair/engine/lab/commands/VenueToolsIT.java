@@ -248,6 +248,27 @@ class VenueToolsIT {
   }
 
   @Test
+  void shouldFindThatABusyTraderMustNotOvertakeTheOperator() throws IOException {
+    Path file = directory.resolve("listings");
+    try (FrameWriter out = new FrameWriter(Files.newOutputStream(file))) {
+      for (int i = 0; i < 3000; i++) {
+        byte listed = (byte) (i / 1000 + 1);
+        out.write(
+            Sender.named(i % 1000 == 0 ? "ops" : "alice"),
+            new UnsafeBuffer(new byte[] {listed}),
+            0,
+            1);
+      }
+    }
+
+    assertContains(
+        SenderOrder.whyStrict(
+                ServiceKind.of(Venues.Listing.class.getName(), ""), Optional.of(file), 3000)
+            .orElseThrow(),
+        "not listed");
+  }
+
+  @Test
   void shouldFindASessionThatIsClosedLateInTheFlow() throws IOException {
     operations(new Venues.Turns());
     ServiceKind service = ServiceKind.of(Venues.ClosingLate.class.getName(), "");

@@ -301,4 +301,18 @@ final class Venues {
       return super.onOperation(operation, answer);
     }
   }
+
+  /** Throws if a trader names an instrument before the operator has listed it. */
+  static final class Listing extends Counter {
+    @Override
+    public int onOperation(Operation operation, MutableDirectBuffer answer) {
+      byte instrument = operation.buffer().getByte(operation.offset());
+      if (context.sessionName(operation.sessionId()).equals("ops")) {
+        count = instrument;
+      } else if (instrument > count) {
+        throw new IllegalStateException("not listed");
+      }
+      return 0;
+    }
+  }
 }

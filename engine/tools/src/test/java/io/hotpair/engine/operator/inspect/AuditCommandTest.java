@@ -36,6 +36,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
@@ -333,6 +334,13 @@ class AuditCommandTest {
     assertTrail(0, rows + "COMPLETE", "--no-owner", "--until", timeOf(7));
 
     Files.write(node.resolve("DIGESTS"), entry.putLong(8, digest + 1).array());
+    Files.write(
+        node.resolve("DIGESTS"), entry.putLong(8, digest).array(), StandardOpenOption.APPEND);
+    assertTrail(3, rows + "WARNING, WARNING, UNCONFIRMED", "--no-owner", "--until", timeOf(7));
+
+    Files.write(
+        node.resolve("DIGESTS"), entry.putLong(0, 7).array(), StandardOpenOption.TRUNCATE_EXISTING);
+    Files.write(node.resolve("DIGESTS"), entry.putLong(0, 8).array(), StandardOpenOption.APPEND);
     assertTrail(3, rows + "WARNING, WARNING, UNCONFIRMED", "--no-owner", "--until", timeOf(7));
   }
 

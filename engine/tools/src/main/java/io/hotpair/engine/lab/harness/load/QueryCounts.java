@@ -27,7 +27,8 @@ public final class QueryCounts {
     return isEmpty()
         ? Optional.empty()
         : Optional.of(
-            String.format(Locale.ROOT, "queries answered %,d  refused %,d", answered, refused));
+            String.format(Locale.ROOT, "queries answered %,d  refused %,d", answered, refused)
+                + (answered == 0 ? "  WARNING: NO QUERY WAS ANSWERED" : ""));
   }
 
   /** Like {@link #text}, for a tool that cannot see the service's other callbacks. */

@@ -25,12 +25,14 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Finds out whether a service needs its senders' operations in the flow's order. It applies the
- * flow to an instance in this process, and lets the senders overtake each other.
+ * flow to instances in this process, and lets the senders overtake each other.
  */
 @NullMarked
 public final class SenderOrder {
   private static final int MAX_TRIED_OPERATIONS = 1_000_000;
-  private static final int MEAN_IN_FLIGHT = 256;
+
+  /** More than a session's window, so that the trial reorders more than a cluster can. */
+  private static final int MEAN_IN_FLIGHT = 16_384;
 
   private SenderOrder() {}
 
@@ -39,17 +41,26 @@ public final class SenderOrder {
     if (service.sendersIn(file).size() < 2) {
       return Optional.empty();
     }
-    try (OperationSource source = service.open(file, 1, Math.min(count, MAX_TRIED_OPERATIONS))) {
-      return ServiceInstances.use(service.newService(), instance -> closesSession(instance, source))
-          ? Optional.of("the service closes senders' sessions")
-          : Optional.empty();
+    try {
+      // Of any two senders, each overtakes the other in one of the two runs.
+      for (boolean isReversed : List.of(false, true)) {
+        try (OperationSource source =
+            service.open(file, 1, Math.min(count, MAX_TRIED_OPERATIONS))) {
+          if (ServiceInstances.use(
+              service.newService(), it -> closesSession(it, source, isReversed))) {
+            return Optional.of("the service closes senders' sessions");
+          }
+        }
+      }
+      return Optional.empty();
     } catch (RuntimeException | AssertionError | LinkageError e) {
       return Optional.of(
           "the service threw " + e + " when senders overtook each other, as real ones can");
     }
   }
 
-  private static boolean closesSession(ReplicatedService service, OperationSource source) {
+  private static boolean closesSession(
+      ReplicatedService service, OperationSource source, boolean isReversed) {
     MutableBoolean hasClosed = new MutableBoolean();
     AnswerOutput output =
         new AnswerOutput() {
@@ -69,22 +80,25 @@ public final class SenderOrder {
       // As in SenderClients, a sender's first operation keeps its place.
       boolean isFirst = known.add(source.sender());
       if (isFirst || random.nextInt(MEAN_IN_FLIGHT) == 0) {
-        applyLastSenderFirst(inFlight, run);
+        applyBySender(inFlight, isReversed, run);
       }
       inFlight
           .computeIfAbsent(source.sender(), any -> new ArrayList<>())
           .add(Arrays.copyOf(buffer.byteArray(), length));
       if (isFirst) {
-        applyLastSenderFirst(inFlight, run);
+        applyBySender(inFlight, isReversed, run);
       }
     }
-    applyLastSenderFirst(inFlight, run);
+    applyBySender(inFlight, isReversed, run);
     return hasClosed.value;
   }
 
-  private static void applyLastSenderFirst(Map<Sender, List<byte[]>> inFlight, ServiceRun run) {
+  private static void applyBySender(
+      Map<Sender, List<byte[]>> inFlight, boolean isReversed, ServiceRun run) {
     List<Sender> senders = new ArrayList<>(inFlight.keySet());
-    Collections.reverse(senders);
+    if (isReversed) {
+      Collections.reverse(senders);
+    }
     for (Sender sender : senders) {
       for (byte[] operation : inFlight.remove(sender)) {
         run.apply(List.of(), sender, new UnsafeBuffer(operation), 0, operation.length);
