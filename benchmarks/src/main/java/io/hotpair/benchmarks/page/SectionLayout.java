@@ -33,7 +33,7 @@ record SectionLayout(String title, String method, List<Row> rows) {
           Row.millis("From detection to the first answer, ms", "all after detection µs"),
           Row.of("Until the node has rejoined, ms", "rejoin ms"),
           Row.count("Operations offered", "offered"),
-          Row.count("Operations that the client gave up", "given up by the client"),
+          Row.count("Operations that our client did not resend", "given up by the client"),
           Row.count("Other unanswered operations", "never answered"),
           Row.count("Acknowledged operations lost", "answered and lost"));
 
