@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotpair.engine.cli.CommandRun;
 import io.hotpair.engine.client.AsyncClient;
@@ -12,6 +13,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.lab.harness.ChildProcess;
 import io.hotpair.engine.process.FreePorts;
 import io.hotpair.testing.Await;
+import io.hotpair.testing.Program;
 import io.hotpair.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -108,6 +110,29 @@ class DevCommandIT {
             .toList();
     assertFalse(own.isEmpty());
     return own.stream().filter(line -> !line.split(" +", -1)[4].contains("127.0.0.1")).toList();
+  }
+
+  @Test
+  void shouldNotClaimInTheConsoleThatAHostCanFail() throws Exception {
+    assumeTrue(Program.succeeds("chromium", "--version"), "needs chromium");
+    try (ChildProcess dev = start()) {
+      awaitReady(dev, 1);
+      Await.COMMANDS.state(
+          () ->
+              Program.of(
+                      "chromium",
+                      "--headless=new",
+                      "--no-sandbox",
+                      "--disable-gpu",
+                      "--user-data-dir=" + directory.resolve("browser"),
+                      "--virtual-time-budget=6000",
+                      "--dump-dom",
+                      "http://127.0.0.1:" + (portBase + 99))
+                  .expect(0),
+          page ->
+              page.contains(
+                  "hot standby: either process can fail safely, but all nodes share one host."));
+    }
   }
 
   @Test

@@ -71,9 +71,7 @@ class ConsolePageIT {
 
   @Test
   void shouldShowTheClocksButNoOperationsFromBeforeTheWindow() {
-    awaitHeadline(
-        "matching: a is primary, b is a hot standby: either process can fail safely, but all nodes share one host.",
-        "a");
+    awaitHeadline("matching: a is primary, b is a hot standby: either host can fail safely.", "a");
     system.load(64 * 30);
 
     String page = page("a");
@@ -96,9 +94,7 @@ class ConsolePageIT {
   @Test
   void shouldShowTheStagesAndTheRoundTripOfAGateway() throws IOException {
     ShownSystem.assumeInstalled("python3");
-    awaitHeadline(
-        "matching: a is primary, b is a hot standby: either process can fail safely, but all nodes share one host.",
-        "a");
+    awaitHeadline("matching: a is primary, b is a hot standby: either host can fail safely.", "a");
     system.startGateway();
     system.startGatewayClient();
 
@@ -141,8 +137,7 @@ class ConsolePageIT {
 
   @Test
   void shouldReportNoOutageThatItCannotSee() throws Exception {
-    String whole =
-        "matching: a is primary, b is a hot standby: either process can fail safely, but all nodes share one host.";
+    String whole = "matching: a is primary, b is a hot standby: either host can fail safely.";
     awaitHeadline(whole, ShownSystem.WATCHDOG);
 
     system.kill("console on " + ShownSystem.WATCHDOG);
@@ -171,8 +166,7 @@ class ConsolePageIT {
 
   @Test
   void shouldShowTheCorrectStateAfterEachFailure() throws Exception {
-    String whole =
-        "matching: a is primary, b is a hot standby: either process can fail safely, but all nodes share one host.";
+    String whole = "matching: a is primary, b is a hot standby: either host can fail safely.";
     awaitHeadline(whole, ShownSystem.WATCHDOG);
 
     system.kill("console on a");
@@ -195,9 +189,7 @@ class ConsolePageIT {
     assertTrue(page("b").contains("first answer"), "the failover is drawn");
 
     system.start("a", "node");
-    awaitHeadline(
-        "matching: b is primary, a is a hot standby: either process can fail safely, but all nodes share one host.",
-        "a");
+    awaitHeadline("matching: b is primary, a is a hot standby: either host can fail safely.", "a");
 
     system.kill("a"); // the hot standby
     awaitHeadline(alone, "b");
