@@ -73,12 +73,27 @@ final class Deliveries implements OutputListener {
    * @param to the last MsgSeqNum, or 0 for all messages sent so far
    */
   void again(long from, long to) {
+    noteStartOver(from);
+    if (from >= 1 && from <= sent && (to == 0 || to >= from)) {
+      asked.add(new Range(from, to == 0 ? sent : Math.min(to, sent)));
+    }
+  }
+
+  /**
+   * Queues what a Logon's NextExpectedMsgSeqNum asks for. A gap fill replaces the Logon response,
+   * which the counterparty has received out of sequence.
+   */
+  void resumeAt(long expected) {
+    if (expected >= 1 && expected <= sent) {
+      noteStartOver(expected);
+      asked.add(new Range(expected, sent + 1));
+    }
+  }
+
+  private void noteStartOver(long from) {
     if (from == 1 && session.connection() > numbering.logon() && !hasStartedOver) {
       hasStartedOver = true;
       notices.accept(FixNotices.startedOver(sender.counterparty()));
-    }
-    if (from >= 1 && from <= sent && (to == 0 || to >= from)) {
-      asked.add(new Range(from, to == 0 ? sent : Math.min(to, sent)));
     }
   }
 

@@ -19,9 +19,9 @@ import io.hotpair.fix.FixOperation.Kind;
 import io.hotpair.gateway.access.Accepted;
 import io.hotpair.gateway.access.Login;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
@@ -62,11 +62,14 @@ final class FixConnection implements AutoCloseable {
   private final FixFrames frames;
   private final FixSender sender;
   private final MessageFilter filter = new MessageFilter();
-  private final FIXMessage message = new FIXMessage(64, FixOutput.VALUE_CAPACITY);
+  private final MessageParser parser = MessageParser.current();
+  private final FIXMessage message = parser.message();
   private final String name;
+  private final TradingDays days;
 
   private State state;
   private LogonRequest logon;
+
   private long logonOperation;
   private long answerDeadlineNs;
   private long writtenNs;
@@ -98,6 +101,7 @@ final class FixConnection implements AutoCloseable {
     frames = authenticated.login().frames();
     name = authenticated.login().name();
     sender = new FixSender(options.compId(), name);
+    days = TradingDays.of(options.dayEnd(), options.dayEndZone(), Instant.now());
     beginLogon(authenticated.login().request(), nowNs);
   }
 
@@ -172,12 +176,13 @@ final class FixConnection implements AutoCloseable {
   }
 
   private void offerLogon() {
-    DirectBuffer text = logon.text();
+    DirectBuffer text = logon.text(days);
     if (session == null) {
       Kind kind = options.dropCopies().contains(name) ? Kind.DROP_COPY_LOGON : Kind.LOGON;
       long policy = options.sessionOptions().policyOf(name).encode();
-      logonOperation =
-          cluster.offer(kind, policy, options.dayEnd().toSecondOfDay(), text, 0, text.capacity());
+      long startNs = days.startNs(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
+      long secondOfDay = TimeUnit.NANOSECONDS.toSeconds(startNs) % TimeUnit.DAYS.toSeconds(1);
+      logonOperation = cluster.offer(kind, policy, secondOfDay, text, 0, text.capacity());
     } else {
       logonOperation =
           cluster.offer(
@@ -222,12 +227,14 @@ final class FixConnection implements AutoCloseable {
       UnsafeBuffer logout = ascii("35=5\00158=" + answer.refusal() + '\001');
       sender.send(answer.connection(), false, logout, 0, logout.capacity());
       sender.flush(channel);
+      FixNotices.ofRefusal(name, answer.refusal()).ifPresent(notices);
       throw new IOException("its Logon is refused: " + answer.refusal());
     }
     FixNotices.ofLogon(logon, options.sessionOptions().policyOf(name), answer).ifPresent(notices);
     state = State.TRADING;
     session = answer;
     deliveries = new Deliveries(sender, answer, notices);
+    deliveries.resumeAt(logon.nextExpected());
     arrivals =
         new Arrivals((buffer, offset, length) -> offer(Kind.MESSAGE, buffer, offset, length));
     arrivals.begin(answer.next(), answer.next() <= logon.sequence(), nowNs);
@@ -262,7 +269,7 @@ final class FixConnection implements AutoCloseable {
         endSession("until next time");
         break;
       } else if (early != null) {
-        parse(early, early.capacity());
+        parser.parse(early, 0, early.capacity());
         if (!arrivals.take(message, early, 0, early.capacity(), nowNs)) {
           break;
         }
@@ -285,8 +292,12 @@ final class FixConnection implements AutoCloseable {
     if (!frames.isFix44()) {
       return endSession("BeginString must be FIX.4.4");
     }
-    int length = filter.filter(frames.buffer(), frames.offset(), frames.length());
-    parse(filter.result(), length);
+    int length =
+        frames.isCut()
+            ? filter.filterCut(frames.buffer(), frames.offset(), frames.length())
+            : filter.filter(frames.buffer(), frames.offset(), frames.length());
+    // The cluster rejects an unreadable message when that message is next in sequence.
+    parser.parse(filter.result(), 0, length);
     FIXValue source = message.valueOf(SenderCompID);
     if (filter.hasInvalidTag() && (source == null || message.valueOf(MsgSeqNum) == null)) {
       return true; // it is garbled, and will show as a gap
@@ -298,6 +309,7 @@ final class FixConnection implements AutoCloseable {
           : endSession("TargetCompID is " + target + ", but this is " + options.compId());
     }
     if (Fields.type(message) == Logon
+        && !frames.isCut()
         && !Fields.isYes(message, PossDupFlag)
         && !arrivals.hasEarlyLogout()) {
       LogonRequest request = LogonRequest.parse(frames.buffer(), frames.offset(), frames.length());
@@ -365,18 +377,6 @@ final class FixConnection implements AutoCloseable {
     long next = deliveries.next();
     if (next != follower.number()) {
       follower.goOnBehind(next, deliveries.epochOf(next));
-    }
-  }
-
-  /**
-   * Parses as much of a message as possible. The cluster rejects an unreadable message when that
-   * message is next in sequence.
-   */
-  private void parse(UnsafeBuffer buffer, int length) {
-    try {
-      message.get(ByteBuffer.wrap(buffer.byteArray(), 0, length));
-    } catch (IOException e) {
-      // The fields before the error have been parsed, including MsgSeqNum.
     }
   }
 

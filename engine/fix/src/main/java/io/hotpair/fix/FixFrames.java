@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * skipped up to the start of the next message. The loss then shows as a gap in MsgSeqNum.
  */
 final class FixFrames {
-  /** The maximum BodyLength. A message that declares a longer body is treated as garbled. */
+  /** The maximum BodyLength. Of a longer message, only this many bytes are read. */
   static final int MAX_BODY_LENGTH = 1 << 14;
 
   private static final byte[] BEGIN = "8=FIX".getBytes(StandardCharsets.US_ASCII);
@@ -31,6 +31,7 @@ final class FixFrames {
   private int start;
   private int bodyOffset;
   private int bodyLength;
+  private boolean isCut;
   private boolean hasSkippedBytes;
 
   /**
@@ -93,10 +94,11 @@ final class FixFrames {
       }
       length = 10 * length + bytes[at] - '0';
     }
-    if (length > MAX_BODY_LENGTH) {
-      return 0;
-    }
     int body = at + 1;
+    isCut = length > MAX_BODY_LENGTH;
+    if (isCut) {
+      return findCut(body, end);
+    }
     if (body + length + TRAILER_LENGTH > end) {
       return 1;
     }
@@ -113,6 +115,28 @@ final class FixFrames {
     bodyOffset = body;
     bodyLength = length;
     return -1;
+  }
+
+  /** Tells a long message from a wrong BodyLength, after which a checksum comes too early. */
+  private int findCut(int body, int end) {
+    int limit = body + MAX_BODY_LENGTH;
+    for (int at = body; at < limit; at++) {
+      if (at + CHECKSUM.length > end) {
+        return 1;
+      }
+      if (bytes[at - 1] == SOH && isAt(at, CHECKSUM)) {
+        start = at;
+        return 0;
+      }
+    }
+    bodyOffset = body;
+    bodyLength = MAX_BODY_LENGTH;
+    return -1;
+  }
+
+  /** Returns whether the current message is only the start of one that is too long. */
+  boolean isCut() {
+    return isCut;
   }
 
   private boolean isFramed(int body, int trailer) {
@@ -133,7 +157,7 @@ final class FixFrames {
 
   /** Advances past the current message. */
   void take() {
-    start = bodyOffset + bodyLength + TRAILER_LENGTH;
+    start = bodyOffset + bodyLength + (isCut ? 0 : TRAILER_LENGTH);
     bodyLength = 0;
   }
 

@@ -2,6 +2,7 @@ package io.hotpair.fix;
 
 import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.events.QueuedOutput;
 import io.hotpair.gateway.access.Accepted;
 import io.hotpair.gateway.access.Access;
 import io.hotpair.gateway.access.Hangup;
@@ -34,19 +35,22 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   private final ClusterLink cluster;
   private final List<FixConnection> connections = new ArrayList<>();
 
-  private final ThrottledLog refusalLog = new ThrottledLog(FixGateway::log);
+  private final QueuedOutput err;
+  private final ThrottledLog refusalLog = new ThrottledLog(this::log);
   private Access access;
 
   private String lost;
 
-  private FixGateway(Settings settings, GatewayOptions options) throws IOException {
+  private FixGateway(Settings settings, GatewayOptions options, QueuedOutput err)
+      throws IOException {
+    this.err = err;
 
     this.options = options;
-    reloader = options.access().load(FixGateway::log);
+    reloader = options.access().load(this::log);
     access = reloader.current();
-    acceptor = new LoginAcceptor<>(acceptorOptions(), System::nanoTime, FixGateway::log);
+    acceptor = new LoginAcceptor<>(acceptorOptions(), System::nanoTime, this::log);
     try {
-      cluster = new ClusterLink(settings, this, FixGateway::log);
+      cluster = new ClusterLink(settings, this, this::log);
     } catch (RuntimeException e) {
       acceptor.close();
       throw e;
@@ -56,14 +60,21 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   }
 
   /**
-   * Starts a gateway. Call {@link #poll} repeatedly to run it.
+   * Starts a gateway. Call {@link #poll} repeatedly to run it. It logs to standard error, and never
+   * waits for that.
    *
    * @param settings the settings for a client of the cluster
    * @param options the address to listen on and the permitted counterparties
    * @throws IOException if the gateway cannot listen on that address
    */
   public static FixGateway launch(Settings settings, GatewayOptions options) throws IOException {
-    return new FixGateway(settings, options);
+    QueuedOutput err = new QueuedOutput(System.err);
+    try {
+      return new FixGateway(settings, options, err);
+    } catch (IOException | RuntimeException e) {
+      err.close();
+      throw e;
+    }
   }
 
   /** Has the password and TLS files reread at once, and does not wait for that. Thread-safe. */
@@ -79,8 +90,8 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
         () -> new LogonReader(options));
   }
 
-  private static void log(String line) {
-    System.err.println("fix gateway: " + line);
+  private void log(String line) {
+    err.println("fix gateway: " + line);
   }
 
   /**
@@ -136,7 +147,7 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
       refusalLog.log(compId + " is disconnected: another Logon of it is in progress", nowNs);
       CloseHelper.quietClose(authenticated.channel());
     } else {
-      connections.add(new FixConnection(cluster, options, FixGateway::log, authenticated, nowNs));
+      connections.add(new FixConnection(cluster, options, this::log, authenticated, nowNs));
     }
   }
 
@@ -208,7 +219,7 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   @Override
   public void close() {
     endAll();
-    CloseHelper.quietCloseAll(reloader, cluster, acceptor);
+    CloseHelper.quietCloseAll(reloader, cluster, acceptor, err);
   }
 
   /**
@@ -219,6 +230,7 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
    * @throws IOException if the gateway cannot listen on its address
    */
   public static void main(String[] arguments) throws IOException {
+    QueuedOutput.replaceStandardStreams();
     Hangup.handle(() -> {});
     GatewayOptions options = GatewayOptions.ofSystemProperties();
     IdleStrategy idle = new BackoffIdleStrategy(100, 10, 1_000, TimeUnit.MICROSECONDS.toNanos(100));

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.events.QueuedOutput;
 import io.hotpair.gateway.Addresses;
 import io.hotpair.gateway.access.Reloader;
 import java.io.IOException;
@@ -21,6 +22,7 @@ final class FixMetrics implements AutoCloseable {
   private static final Setting LISTEN = Setting.GATEWAY_STATUS_LISTEN;
   private static final String CERTIFICATE = "hotpair_gateway_certificate_remaining_seconds";
   private static final String NOT_APPLIED = "hotpair_gateway_settings_not_applied";
+  private static final String DROPPED = "hotpair_log_dropped_lines_total";
   private static final int THREADS = 4;
 
   private final Settings settings;
@@ -69,18 +71,25 @@ final class FixMetrics implements AutoCloseable {
     String cluster =
         settings.get(Setting.CLUSTER).replaceAll("[\\\\\"]", "\\\\$0").replace("\n", "\\n");
     String labels = "{cluster=\"" + cluster + "\"";
-    StringBuilder text = new StringBuilder(header(NOT_APPLIED, "1 if a file is faulty."));
+    StringBuilder text = new StringBuilder(header(NOT_APPLIED, "gauge", "1 if a file is faulty."));
     text.append(NOT_APPLIED + labels + "} " + (reloader.notice() == null ? 0 : 1) + "\n");
-    text.append(header(CERTIFICATE, "Time until the keystore has no valid certificate."));
+    text.append(header(CERTIFICATE, "gauge", "Time until the keystore has no valid certificate."));
     for (Map.Entry<String, Long> left : reloader.certificates().secondsLeft().entrySet()) {
       text.append(CERTIFICATE + labels + ",file=\"" + left.getKey() + "\"} ");
       text.append(left.getValue()).append('\n');
     }
+    text.append(header(DROPPED, "counter", "Log lines that were dropped."));
+    text.append(
+        DROPPED
+            + labels
+            + ",process=\"fix-gateway\"} "
+            + QueuedOutput.droppedStandardLines()
+            + "\n");
     return text.toString();
   }
 
-  private static String header(String name, String help) {
-    return "# HELP " + name + " " + help + "\n# TYPE " + name + " gauge\n";
+  private static String header(String name, String type, String help) {
+    return "# HELP " + name + " " + help + "\n# TYPE " + name + " " + type + "\n";
   }
 
   @Override

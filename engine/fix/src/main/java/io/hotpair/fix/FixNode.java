@@ -3,6 +3,7 @@ package io.hotpair.fix;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.WarmUpMode;
+import io.hotpair.engine.events.QueuedOutput;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.replica.ReplicaContext;
@@ -23,6 +24,7 @@ public final class FixNode {
   }
 
   static void run(ReplicaContext context) throws InterruptedException {
+    QueuedOutput.replaceStandardStreams();
     context.serviceFactory(FixService::new).failureHandler(FixNode::onFailure);
     if (WarmUpMode.of(Settings.defaults()) == WarmUpMode.AUTO) {
       context.set(Setting.WARM_UP, WarmUpMode.FULL); // this service has no side effects
@@ -44,6 +46,7 @@ public final class FixNode {
       System.err.println("fix node: stopped: " + failure);
     } finally {
       if (failure instanceof OutOfMemoryError || failure.getCause() instanceof OutOfMemoryError) {
+        System.err.close(); // waits briefly for the message
         Runtime.getRuntime().halt(1); // closing the replica needs memory
       }
     }

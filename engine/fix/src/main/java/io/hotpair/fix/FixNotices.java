@@ -42,6 +42,17 @@ final class FixNotices {
         : Optional.empty();
   }
 
+  static Optional<String> ofRefusal(String compId, String text) {
+    return text.startsWith(LogonRules.EXPECTS_TOO_MUCH)
+        ? Optional.of(
+            "FIX_SEQUENCE_REUSED: "
+                + compId
+                + " cannot log on. It has messages that the cluster lacks, as after a restore, a"
+                + " forced promotion or a reset that it has missed. Reconcile its orders, and have"
+                + " it log on with ResetSeqNumFlag.")
+        : Optional.empty();
+  }
+
   private static String countedUp(String compId, long sequence, long refusals) {
     return unexpectedReset(
         compId, "It logged on with MsgSeqNum " + sequence + " after " + refusals + " refusals");

@@ -56,7 +56,8 @@ final class FixOperation {
    *
    * @param owner the session's owner id. A Logon instead passes its {@link SessionPolicy}.
    * @param connection the {@link LogonAnswer#connection} id. A Logon has no such id yet, and
-   *     instead passes the end of the trading day, in seconds after midnight UTC.
+   *     instead passes the end of the trading day, in seconds after midnight UTC. From service
+   *     version 6, the {@link TradingDays} in its text take precedence.
    */
   static void begin(MutableDirectBuffer buffer, Kind kind, long owner, long connection) {
     for (int i = 0; i < 3; i++) {

@@ -50,6 +50,7 @@ final class FixOutput {
     outputs.buffer().putBytes(0, bytes.array(), 0, bytes.position());
     long number = outputs.toOwner(to.owner, bytes.position());
     if (number > 0) {
+      to.lastOutput = number;
       to.receipts.onPublished(number, !Fields.isSessionLayer(Fields.type(message)), to.isLoggedOn);
     }
     return number;

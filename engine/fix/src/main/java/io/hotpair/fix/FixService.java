@@ -25,9 +25,8 @@ import io.hotpair.engine.service.SkippedEvent;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.fix.FixOperation.Kind;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import io.hotpair.fix.MessageParser.Form;
+import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +42,7 @@ public final class FixService implements ReplicatedService {
    * The first service version in which sessions and orders conform to FIX 4.4. Earlier versions
    * match the order book's own service versions.
    */
-  private static final int FIX_44 = 3;
+  static final int FIX_44 = 3;
 
   /**
    * The first service version that rejects a malformed message as malformed, and rejects an empty
@@ -52,19 +51,13 @@ public final class FixService implements ReplicatedService {
   private static final int STRICT = 4;
 
   /** The first service version with resets, expiry, and the checks of {@link MessageChecks}. */
-  private static final int RESETS = 5;
+  static final int RESETS = 5;
 
-  /** The first service version that rejects a skipped message. */
-  private static final int SKIPS = 6;
-
-  private static final int MAX_FIELDS = 64;
-
-  /** Whether all fields of a message could be parsed and, if not, why. */
-  private enum Form {
-    COMPLETE,
-    TOO_LONG,
-    MALFORMED
-  }
+  /**
+   * The first service version with time zones, NextExpectedMsgSeqNum and the current limits. It
+   * also rejects a skipped message.
+   */
+  static final int ZONES = 6;
 
   /**
    * Captures the {@link Outputs} that the book opens, so that FIX sessions can publish through them
@@ -110,12 +103,13 @@ public final class FixService implements ReplicatedService {
   private final Expiries expiries = new Expiries();
   private final ExecutionReports reports = new ExecutionReports(output, sessions);
   private final FixOrders orders = new FixOrders(book, reports, expiries);
-  private final FIXMessage message = new FIXMessage(MAX_FIELDS, FixOutput.VALUE_CAPACITY);
-  private ByteBuffer text = ByteBuffer.allocate(1 << 12);
+  private MessageParser parser;
+  private FIXMessage message;
+  private int version;
   private boolean isFix44;
   private boolean isStrict;
   private boolean hasResets;
-  private boolean rejectsSkips;
+
   private Kind lastKind;
   private OrderRules orderRules;
 
@@ -132,7 +126,7 @@ public final class FixService implements ReplicatedService {
 
   @Override
   public int rulesVersion() {
-    return SKIPS;
+    return ZONES;
   }
 
   @Override
@@ -147,10 +141,17 @@ public final class FixService implements ReplicatedService {
       sessions.all().forEach(FixSession::upgrade);
       sessions.sortCopies();
     }
+    if (this.version < ZONES && version >= ZONES) {
+      // Earlier snapshots lack the number, so a restored node would not know it.
+      sessions.all().forEach(session -> session.lastOutput = FixSession.UNKNOWN);
+    }
+    this.version = version;
     isFix44 = version >= FIX_44;
     isStrict = version >= STRICT;
     hasResets = version >= RESETS;
-    rejectsSkips = version >= SKIPS;
+    parser = version >= ZONES ? MessageParser.current() : MessageParser.earlier();
+    message = parser.message();
+    rules.nextExpected(version >= ZONES);
     rules.resets(hasResets);
     rejections.resets(hasResets);
     rules.fix44(isFix44);
@@ -175,7 +176,7 @@ public final class FixService implements ReplicatedService {
       orders.onNonFixAnswer(answer);
       return length;
     }
-    Form form = read(buffer, offset + FixOperation.TEXT, operation.length());
+    Form form = read(operation);
     Kind kind = FixOperation.kind(buffer, offset);
     if (kind == Kind.LOGON || kind == Kind.DROP_COPY_LOGON) {
       return onLogon(
@@ -183,7 +184,7 @@ public final class FixService implements ReplicatedService {
               message,
               kind == Kind.DROP_COPY_LOGON,
               SessionPolicy.decode(FixOperation.owner(buffer, offset)),
-              FixOperation.connection(buffer, offset),
+              days(FixOperation.connection(buffer, offset)),
               operation.timestampNs()),
           answer);
     }
@@ -206,10 +207,9 @@ public final class FixService implements ReplicatedService {
     switch (kind) {
       case HEARTBEAT_DUE -> rules.heartbeat(session);
       case TEST_DUE -> rules.testRequest(session);
-      case GONE -> rules.logout(session, text());
+      case GONE -> rules.logout(session, parser.text());
       case CLOSED -> session.isLoggedOn = false;
-      default ->
-          onMessage(session, operation, kind, defect(kind == Kind.TOO_LONG ? Form.TOO_LONG : form));
+      default -> onMessage(session, operation, kind, defect(form, kind == Kind.TOO_LONG));
     }
     return 0;
   }
@@ -222,7 +222,7 @@ public final class FixService implements ReplicatedService {
   @Override
   public void onSkipped(SkippedEvent event) {
     Operation operation = event.operation();
-    if (!rejectsSkips
+    if (version < ZONES
         || operation == null
         || !FixOperation.isGatewayOperation(
             operation.buffer(), operation.offset(), operation.length(), lastKind)) {
@@ -238,7 +238,7 @@ public final class FixService implements ReplicatedService {
         || !session.isLoggedOn) {
       return;
     }
-    read(buffer, offset + FixOperation.TEXT, operation.length());
+    read(operation);
     if (Fields.integerOrNone(message, MsgSeqNum) == session.next
         && !Fields.isInResetMode(message)) {
       session.next++;
@@ -254,34 +254,32 @@ public final class FixService implements ReplicatedService {
     return sessions.of(owner);
   }
 
-  /** Parses as many fields of the operation's text as possible. */
-  private Form read(DirectBuffer buffer, int offset, int operationLength) {
-    int length = operationLength - FixOperation.TEXT;
-    if (length > text.capacity()) {
-      text = ByteBuffer.allocate(2 * length);
-    }
-    text.clear().limit(length);
-    buffer.getBytes(offset, text.array(), 0, length);
-    try {
-      return message.get(text) ? Form.COMPLETE : Form.MALFORMED;
-    } catch (IOException e) {
-      return Form.TOO_LONG;
-    }
+  private Form read(Operation operation) {
+    return parser.parse(
+        operation.buffer(),
+        operation.offset() + FixOperation.TEXT,
+        operation.length() - FixOperation.TEXT);
   }
 
-  private String text() {
-    return new String(text.array(), 0, text.limit(), StandardCharsets.US_ASCII);
+  /** An older gateway sends only the day's end in seconds after midnight UTC. */
+  private TradingDays days(long secondOfDay) {
+    TradingDays named = version >= ZONES ? TradingDays.of(message) : null;
+    return named == null ? TradingDays.endingAt(TimeUnit.SECONDS.toNanos(secondOfDay)) : named;
   }
 
-  private @Nullable Refusal defect(Form form) {
-    if (isStrict && form == Form.MALFORMED) {
+  private @Nullable Refusal defect(Form form, boolean isCut) {
+    Refusal limit = version >= ZONES ? parser.exceededLimit(form, isCut) : null;
+    if (limit != null) {
+      return limit;
+    }
+    if (isStrict && form == Form.MALFORMED && !isCut) {
       return new Refusal(
           0,
-          hasResets ? MessageFilter.rejectReason(text()) : Other,
+          hasResets ? MessageFilter.rejectReason(parser.text()) : Other,
           "the message is malformed: a tag is not a number, a header tag is repeated, or a data"
               + " field does not have its stated length");
     }
-    return form == Form.COMPLETE
+    return form == Form.COMPLETE && !isCut
         ? null
         : new Refusal(0, ValueIsIncorrect, "the message, or a field of it, is too long");
   }
@@ -376,13 +374,13 @@ public final class FixService implements ReplicatedService {
 
   @Override
   public void writeSnapshot(SnapshotOutput out) {
-    new FixSnapshot(sessions, orders, reports, isFix44, hasResets).write(out);
+    new FixSnapshot(sessions, orders, reports, version).write(out);
     book.writeSnapshot(out);
   }
 
   @Override
   public void readSnapshot(SnapshotInput input) {
-    new FixSnapshot(sessions, orders, reports, isFix44, hasResets).read(input);
+    new FixSnapshot(sessions, orders, reports, version).read(input);
     book.readSnapshot(input);
   }
 }

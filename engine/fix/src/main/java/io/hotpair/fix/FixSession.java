@@ -6,10 +6,11 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The replicated state of a FIX session, which is everything that must survive a gateway restart.
- * The outgoing MsgSeqNum is not stored here: it follows from the owner's output number, which
- * Hotpair maintains.
+ * The outgoing MsgSeqNum follows from the owner's output number, which Hotpair maintains.
  */
 final class FixSession {
+  static final long UNKNOWN = -1;
+
   final String compId;
 
   /** The owner id to which the session's outgoing messages are published. */
@@ -55,6 +56,9 @@ final class FixSession {
 
   /** The value of {@link #lastRequestMs} at the last reset. */
   long lastRequestBeforeResetMs;
+
+  /** The number of the newest output. It is {@link #UNKNOWN} at the start of service version 6. */
+  long lastOutput;
 
   FixSession(String compId, long owner) {
     this.compId = compId;

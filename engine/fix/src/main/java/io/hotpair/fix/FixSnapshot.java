@@ -3,6 +3,7 @@ package io.hotpair.fix;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
@@ -15,12 +16,14 @@ import org.agrona.collections.Long2ObjectHashMap;
  *
  * <p>Before service version 3, the snapshot uses the first format, so that older nodes can read it.
  * That format has no frames for the day's ClOrdIDs. From version 5, the third format appends the
- * state of resets to each session, and the expiry to each order.
+ * state of resets to each session, and the expiry to each order. From version 6, the fourth format
+ * also appends a session's newest output and its trading days.
  */
 final class FixSnapshot {
   private static final long FIRST_FORMAT = 0x4649_5801;
   private static final long FORMAT = 0x4649_5802;
   private static final long THIRD_FORMAT = 0x4649_5803;
+  private static final long FOURTH_FORMAT = 0x4649_5804;
   private static final int IS_DROP_COPY = 1;
   private static final int IS_LOGGED_ON = 2;
   private static final int HAS_ALL_IDS = 4;
@@ -32,21 +35,20 @@ final class FixSnapshot {
   private final ExecutionReports reports;
   private final boolean isFix44;
   private final boolean hasResets;
+  private final long writtenFormat;
   private final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
   private int at;
   private int length;
 
-  FixSnapshot(
-      FixSessions sessions,
-      FixOrders orders,
-      ExecutionReports reports,
-      boolean isFix44,
-      boolean hasResets) {
-    this.hasResets = hasResets;
+  FixSnapshot(FixSessions sessions, FixOrders orders, ExecutionReports reports, int version) {
+    isFix44 = version >= FixService.FIX_44;
+    hasResets = version >= FixService.RESETS;
+    long earlierFormat = isFix44 ? FORMAT : FIRST_FORMAT;
+    long laterFormat = version >= FixService.ZONES ? FOURTH_FORMAT : THIRD_FORMAT;
+    writtenFormat = hasResets ? laterFormat : earlierFormat;
     this.sessions = sessions;
     this.orders = orders;
     this.reports = reports;
-    this.isFix44 = isFix44;
   }
 
   void write(SnapshotOutput out) {
@@ -56,8 +58,7 @@ final class FixSnapshot {
             .distinct()
             .sorted(Comparator.comparingLong(order -> order.id))
             .toArray(FixOrder[]::new);
-    long earlierFormat = isFix44 ? FORMAT : FIRST_FORMAT;
-    longs(hasResets ? THIRD_FORMAT : earlierFormat, sessions.all().size(), all.length);
+    longs(writtenFormat, sessions.all().size(), all.length);
     longs(orders.nextId(), reports.count());
     if (isFix44) {
       longs(sessions.all().stream().mapToLong(session -> session.ids.all().size()).sum());
@@ -91,6 +92,11 @@ final class FixSnapshot {
     text(session.compId);
     if (hasResets) {
       writeResets(session);
+    }
+    if (writtenFormat == FOURTH_FORMAT) {
+      List<Long> anchors = session.ids.days().anchorsNs();
+      longs(session.lastOutput, anchors.size());
+      anchors.forEach(this::longs);
     }
     end(out);
   }
@@ -172,7 +178,7 @@ final class FixSnapshot {
   void read(SnapshotInput input) {
     next(input);
     long format = number();
-    if (format != FIRST_FORMAT && format != FORMAT && format != THIRD_FORMAT) {
+    if (format < FIRST_FORMAT || format > FOURTH_FORMAT) {
       throw new IllegalArgumentException("not a snapshot of an order book with FIX sessions");
     }
     boolean isFirst = format == FIRST_FORMAT;
@@ -214,15 +220,25 @@ final class FixSnapshot {
     session.connection = connection;
     session.isLoggedOn = (flags & IS_LOGGED_ON) != 0;
     session.isResetting = (flags & IS_RESETTING) != 0;
-    session.ids.restore(dayEndNs, isFirst || (flags & HAS_ALL_IDS) != 0);
+
     if ((flags & IS_DROP_COPY) != 0) {
       sessions.copies(session);
     }
-    if (format == THIRD_FORMAT) {
+    if (format >= THIRD_FORMAT) {
       readResets(session);
-    } else if (hasResets) {
+    }
+    session.lastOutput = format == FOURTH_FORMAT ? number() : FixSession.UNKNOWN;
+    TradingDays days = format == FOURTH_FORMAT ? readDays() : TradingDays.endingAt(dayEndNs);
+    session.ids.restore(days, dayEndNs, isFirst || (flags & HAS_ALL_IDS) != 0);
+    if (format < THIRD_FORMAT && hasResets) {
       session.upgrade();
     }
+  }
+
+  private TradingDays readDays() {
+    long count = number();
+    check(count > 0, "a session has no trading days");
+    return new TradingDays(Stream.generate(this::number).limit(count).toList());
   }
 
   private FixOrder readOrder(long format) {
@@ -246,7 +262,7 @@ final class FixSnapshot {
     if (!isFirst) {
       order.end = (char) symbolOrEnd;
       String account = text();
-      order.expiryNs = format == THIRD_FORMAT ? number() : 0;
+      order.expiryNs = format >= THIRD_FORMAT ? number() : 0;
       boolean hasAccount = !account.isEmpty() || (at < length && number() == HAS_EMPTY_ACCOUNT);
       order.account = hasAccount ? account : null;
     }

@@ -2,6 +2,8 @@ package io.hotpair.fix;
 
 import java.time.DateTimeException;
 import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -14,9 +16,10 @@ import java.util.stream.Collectors;
  * @param compId the gateway's own CompID
  * @param sessions the CompIDs that may log on to trade
  * @param dropCopies the CompIDs that may log on to receive copies of all execution reports
- * @param dayEnd the end of the trading day, in UTC. A ClOrdID must be unique within a trading day.
+ * @param dayEnd the end of the trading day. A ClOrdID must be unique within a trading day.
  * @param access the authentication and TLS options
  * @param sessionOptions the daily resets, the expiry of orders and the check of SendingTime
+ * @param dayEndZone the time zone of {@code dayEnd}
  */
 public record GatewayOptions(
     String host,
@@ -26,7 +29,8 @@ public record GatewayOptions(
     Set<String> dropCopies,
     LocalTime dayEnd,
     GatewayAccess access,
-    SessionOptions sessionOptions) {
+    SessionOptions sessionOptions,
+    ZoneId dayEndZone) {
   /** Validates the options. */
   public GatewayOptions {
     for (String daily : sessionOptions.dailyResets()) {
@@ -39,7 +43,20 @@ public record GatewayOptions(
     }
   }
 
-  /** Creates options with {@link SessionOptions#DEFAULT}. */
+  /** Creates options whose day ends at a time in UTC. */
+  public GatewayOptions(
+      String host,
+      int port,
+      String compId,
+      Set<String> sessions,
+      Set<String> dropCopies,
+      LocalTime dayEnd,
+      GatewayAccess access,
+      SessionOptions sessionOptions) {
+    this(host, port, compId, sessions, dropCopies, dayEnd, access, sessionOptions, ZoneOffset.UTC);
+  }
+
+  /** Creates options with {@link SessionOptions#DEFAULT}, whose day ends at a time in UTC. */
   public GatewayOptions(
       String host,
       int port,
@@ -59,16 +76,21 @@ public record GatewayOptions(
    *   <li>{@code fix.port}, 9880 by default
    *   <li>{@code fix.comp.id}, HOTPAIR by default
    *   <li>{@code fix.sessions} and {@code fix.drop.copies}, which are comma-separated CompIDs
-   *   <li>{@code fix.day.end}, 00:00 by default
+   *   <li>{@code fix.day.end}, such as {@code 17:00 America/New_York}; 00:00 UTC by default
    *   <li>{@code fix.daily.resets}, {@code fix.day.orders.expire} and {@code
    *       fix.sending.time.tolerance.s}; see {@link SessionOptions}
    *   <li>{@code fix.passwords}, {@code fix.keystore} and {@code fix.keystore.password.file}; see
    *       {@link GatewayAccess}
    * </ul>
    *
-   * @throws IllegalArgumentException if no counterparty is configured, or a value is malformed
+   * <p>Each probable typo gets a warning on standard error.
+   *
+   * @throws IllegalArgumentException if no counterparty is configured, a value is malformed, or
+   *     {@code fix.passwords} is misspelt
    */
   public static GatewayOptions ofSystemProperties() {
+    Typos.check(System.getProperties()).forEach(each -> System.err.println("fix gateway: " + each));
+    DayEnd dayEnd = dayEnd(System.getProperty("fix.day.end", "00:00"));
     GatewayOptions options =
         new GatewayOptions(
             System.getProperty("fix.host", "127.0.0.1"),
@@ -76,14 +98,15 @@ public record GatewayOptions(
             System.getProperty("fix.comp.id", "HOTPAIR"),
             set("fix.sessions"),
             set("fix.drop.copies"),
-            time(System.getProperty("fix.day.end", "00:00")),
+            dayEnd.time,
             GatewayAccess.ofSystemProperties(),
             SessionOptions.parse(
                 set("fix.daily.resets"),
                 System.getProperty("fix.day.orders.expire", "false"),
                 System.getProperty(
                     "fix.sending.time.tolerance.s",
-                    Integer.toString(SessionOptions.DEFAULT.sendingTimeToleranceS()))));
+                    Integer.toString(SessionOptions.DEFAULT.sendingTimeToleranceS()))),
+            dayEnd.zone);
     if (options.sessions.isEmpty() && options.dropCopies.isEmpty()) {
       throw new IllegalArgumentException(
           "no counterparty is configured: set -Dfix.sessions to their CompIDs");
@@ -98,12 +121,20 @@ public record GatewayOptions(
     return Integer.parseInt(value);
   }
 
-  private static LocalTime time(String value) {
+  private record DayEnd(LocalTime time, ZoneId zone) {}
+
+  private static DayEnd dayEnd(String value) {
+    String[] words = value.strip().split("\\s+", 2);
     try {
-      return LocalTime.parse(value);
+      return new DayEnd(
+          LocalTime.parse(words[0]), words.length == 1 ? ZoneOffset.UTC : ZoneId.of(words[1]));
     } catch (DateTimeException e) {
       throw new IllegalArgumentException(
-          "fix.day.end is " + value + ": it must be a time in UTC, such as 22:00", e);
+          "fix.day.end is "
+              + value
+              + ": it must be a time in UTC, such as 22:00, or a time and a zone, such as 17:00"
+              + " America/New_York",
+          e);
     }
   }
 

@@ -59,6 +59,9 @@ final class LogonReader implements LoginReader<LogonReader.Logon> {
             "its first bytes are not a FIX 4.4 message; check its BeginString, BodyLength and"
                 + " CheckSum, and that both sides or neither use TLS");
       }
+      if (isComplete && frames.isCut()) {
+        throw new ProtocolException("its Logon's BodyLength is above " + FixFrames.MAX_BODY_LENGTH);
+      }
       if (isComplete) {
         return new Logon(parse(), frames);
       }

@@ -5,6 +5,7 @@ import static com.paritytrading.philadelphia.fix44.FIX44Tags.EncryptMethod;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.HeartBtInt;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgSeqNum;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgType;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.NextExpectedMsgSeqNum;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.Password;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.ResetSeqNumFlag;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.SenderCompID;
@@ -38,7 +39,10 @@ final class LogonRequest {
           EncryptMethod,
           HeartBtInt,
           ResetSeqNumFlag,
+          NextExpectedMsgSeqNum,
           Username);
+
+  private static final int TAG_LENGTH = (TradingDays.TAG + "=").length();
 
   private final FIXMessage fields = new FIXMessage(FORWARDED_TAGS.size(), FixOutput.VALUE_CAPACITY);
   private String password = "";
@@ -58,6 +62,9 @@ final class LogonRequest {
       if (reader.tag() == Password) {
         logon.password = value(body, reader);
       } else if (FORWARDED_TAGS.contains(reader.tag())) {
+        if (logon.fields.valueOf(reader.tag()) != null) {
+          throw malformed("tag " + reader.tag() + " appears more than once");
+        }
         logon.fields.addField(reader.tag()).setString(value(body, reader));
       }
     }
@@ -125,15 +132,21 @@ final class LogonRequest {
     return Fields.integerOrNone(fields, HeartBtInt);
   }
 
+  /** Returns the NextExpectedMsgSeqNum, or -1 if it is missing or malformed. */
+  long nextExpected() {
+    return Fields.integerOrNone(fields, NextExpectedMsgSeqNum);
+  }
+
   boolean isReset() {
     return Fields.isYes(fields, ResetSeqNumFlag);
   }
 
   /** Returns the Logon without credentials, as the cluster receives and journals it. */
-  DirectBuffer text() {
+  DirectBuffer text(TradingDays days) {
     ByteBuffer text =
-        ByteBuffer.allocate(FORWARDED_TAGS.size() * ("553=".length() + FixOutput.VALUE_CAPACITY));
+        ByteBuffer.allocate((FORWARDED_TAGS.size() + 1) * (TAG_LENGTH + FixOutput.VALUE_CAPACITY));
     fields.put(text);
+    text.put((TradingDays.TAG + "=" + days.text() + '\001').getBytes(StandardCharsets.US_ASCII));
     return new UnsafeBuffer(text.array(), 0, text.position());
   }
 }

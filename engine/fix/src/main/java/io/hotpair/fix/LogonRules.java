@@ -1,11 +1,11 @@
 package io.hotpair.fix;
 
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgSeqNum;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.NextExpectedMsgSeqNum;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.ResetSeqNumFlag;
 
 import com.paritytrading.philadelphia.FIXMessage;
 import com.paritytrading.philadelphia.FIXValue;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Accepts or refuses Logons, and resets sequence numbers (F1). */
@@ -19,8 +19,10 @@ final class LogonRules {
       FIXMessage message,
       boolean isDropCopy,
       @Nullable SessionPolicy policy,
-      long dayEndSecond,
+      TradingDays days,
       long nowNs) {}
+
+  static final String EXPECTS_TOO_MUCH = "NextExpectedMsgSeqNum too high";
 
   private final FixSessions sessions;
   private final SessionRules rules;
@@ -59,12 +61,17 @@ final class LogonRules {
       // A stalled gateway must not displace a later connection, and a reset hides its low number.
       return refuse(session, logon, "a Logon with a later SendingTime has been accepted");
     }
-    boolean isNewDay = session.logonNs < UsedIds.dayStartNs(logon.dayEndSecond, logon.nowNs);
+    boolean isNewDay = session.logonNs < logon.days.startNs(logon.nowNs);
     boolean isReset = isRequested || (policy.resetsDaily() && isNewDay);
     long sequence = Fields.integerOrNone(logon.message, MsgSeqNum);
     if (!isReset && sequence < session.next) {
       session.lowLogons++;
       return refuse(session, logon, SessionRules.tooLow(session, sequence));
+    }
+    String ahead = isRequested ? null : whyAhead(session, logon.message, isReset);
+    if (ahead != null) {
+      // An output would raise our number with each retry, until it hides the difference.
+      return refuseWithoutOutput(session, ahead);
     }
     session.policy = policy;
     session.isResetting |= isRequested || policy.resetsDaily();
@@ -78,9 +85,9 @@ final class LogonRules {
     if (!session.isLoggedOn || session.connection != connection) {
       return refuseWithoutOutput(session, "this connection has been logged out");
     }
-    long dayEndSecond = TimeUnit.NANOSECONDS.toSeconds(session.ids.dayEndNs());
     return onLogon(
-        session, new Attempt(message, session.isDropCopy, session.policy, dayEndSecond, nowNs));
+        session,
+        new Attempt(message, session.isDropCopy, session.policy, session.ids.days(), nowNs));
   }
 
   private @Nullable String whyInvalid(FIXMessage message, boolean isResetRequested) {
@@ -95,7 +102,23 @@ final class LogonRules {
     if (flag != null && !isResetRequested && !flag.contentEquals('N')) {
       return "ResetSeqNumFlag must be Y or N";
     }
+    if (rules.hasNextExpected(message)
+        && Fields.integerOrNone(message, NextExpectedMsgSeqNum) < 1) {
+      return "NextExpectedMsgSeqNum must be 1 or more";
+    }
     return rules.whyUnsupported(message);
+  }
+
+  /** Returns a refusal if the counterparty has messages that were never sent, otherwise null. */
+  private @Nullable String whyAhead(FixSession session, FIXMessage logon, boolean isReset) {
+    if (!rules.hasNextExpected(logon) || (!isReset && session.lastOutput == FixSession.UNKNOWN)) {
+      return null;
+    }
+    long expected = Fields.integerOrNone(logon, NextExpectedMsgSeqNum);
+    long next = isReset ? 1 : session.numbering.messageOf(session.lastOutput + 1);
+    return expected > next
+        ? EXPECTS_TOO_MUCH + ", expecting at most " + next + " but received " + expected
+        : null;
   }
 
   private @Nullable LogonAnswer accept(FixSession session, Attempt logon, boolean isReset) {
@@ -120,7 +143,7 @@ final class LogonRules {
     session.receipts.lastSent = session.receipts.lastReport;
     session.isLoggedOn = true;
     session.logonNs = logon.nowNs;
-    session.ids.endDaysAt(logon.dayEndSecond, logon.nowNs);
+    session.ids.follow(logon.days, logon.nowNs);
     return connect(session, logon, number, lowLogons);
   }
 
@@ -174,7 +197,7 @@ final class LogonRules {
     session.connection = number;
     if (isFix44) {
       session.isLoggedOn = refusal == null;
-      session.ids.endDaysAt(logon.dayEndSecond, logon.nowNs);
+      session.ids.follow(logon.days, logon.nowNs);
     }
     return new LogonAnswer(session.owner, number, session.next);
   }

@@ -2,6 +2,7 @@ package io.hotpair.fix;
 
 import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.SessionRejectReasonValues.InvalidTagNumber;
 import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.SessionRejectReasonValues.Other;
+import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.SessionRejectReasonValues.ValueIsIncorrect;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgSeqNum;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgType;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.NewPassword;
@@ -34,6 +35,9 @@ final class MessageFilter {
    */
   private static final String MALFORMED = "0=";
 
+  /** The SessionRejectReason of a message whose end {@link FixFrames} has cut off. */
+  static final int BODY_TOO_LONG = ValueIsIncorrect;
+
   /** Maximum length of a result. */
   static final int MAX_LENGTH = FixFrames.MAX_BODY_LENGTH + MALFORMED.length() + 2;
 
@@ -44,13 +48,22 @@ final class MessageFilter {
 
   /** Filters a message body into {@link #result}, and returns the length. */
   int filter(DirectBuffer body, int offset, int length) {
+    return filter(body, offset, length, false);
+  }
+
+  /** Reduces the start of a message that is too long to its header, which the service rejects. */
+  int filterCut(DirectBuffer body, int offset, int length) {
+    return filter(body, offset, length, true);
+  }
+
+  private int filter(DirectBuffer body, int offset, int length, boolean isCut) {
     boolean isHeaderOnly = false;
     int end = 0;
     reader.wrap(body, offset, length);
     while (reader.next()) {
       int tag = reader.tag();
       if (tag == MsgType) {
-        isHeaderOnly = isAuthentication(body, reader.valueOffset(), reader.valueLength());
+        isHeaderOnly = isCut || isAuthentication(body, reader.valueOffset(), reader.valueLength());
       }
       if (isHeaderOnly
           ? isHeader(tag)
@@ -59,8 +72,9 @@ final class MessageFilter {
         end += reader.fieldLength();
       }
     }
-    if (reader.defect() != null) {
-      end += result.putStringWithoutLengthAscii(end, MALFORMED + reader.rejectReason());
+    if (isCut || reader.defect() != null) {
+      int reason = isCut ? BODY_TOO_LONG : reader.rejectReason();
+      end += result.putStringWithoutLengthAscii(end, MALFORMED + reason);
     }
     return end;
   }

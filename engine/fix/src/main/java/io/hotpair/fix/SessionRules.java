@@ -14,6 +14,7 @@ import static com.paritytrading.philadelphia.fix44.FIX44Tags.EndSeqNo;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.HeartBtInt;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgSeqNum;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.NewSeqNo;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.NextExpectedMsgSeqNum;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.PossDupFlag;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.ResetSeqNumFlag;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.SenderCompID;
@@ -36,6 +37,7 @@ final class SessionRules {
   private final FixOutput output;
   private boolean isFix44;
   private boolean hasResets;
+  private boolean readsNextExpected;
 
   SessionRules(FixOutput output) {
     this.output = output;
@@ -49,6 +51,16 @@ final class SessionRules {
   /** Sets whether service version 5 applies. */
   void resets(boolean isInForce) {
     hasResets = isInForce;
+  }
+
+  /** Sets whether service version 6 applies. */
+  void nextExpected(boolean isInForce) {
+    readsNextExpected = isInForce;
+  }
+
+  /** Returns whether a Logon takes the place of a ResendRequest, in both directions. */
+  boolean hasNextExpected(FIXMessage logon) {
+    return readsNextExpected && logon.valueOf(NextExpectedMsgSeqNum) != null;
   }
 
   /** Returns why the service versions before 5 refuse a Logon, or null if they accept it. */
@@ -88,13 +100,17 @@ final class SessionRules {
     if (Fields.isYes(message, ResetSeqNumFlag)) {
       logon.addField(ResetSeqNumFlag).setBoolean(true);
     }
+    boolean isInSequence = Fields.integerOrNone(message, MsgSeqNum) == session.next;
+    if (hasNextExpected(message)) {
+      logon.addField(NextExpectedMsgSeqNum).setInt(session.next + (isInSequence ? 1 : 0));
+    }
     long number = output.send(session);
     if (number == 0) {
       return 0;
     }
-    if (Fields.integerOrNone(message, MsgSeqNum) == session.next) {
+    if (isInSequence) {
       session.next++;
-    } else {
+    } else if (!hasNextExpected(message)) {
       requestResend(session);
     }
     return number;

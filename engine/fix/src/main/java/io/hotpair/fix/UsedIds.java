@@ -17,10 +17,9 @@ final class UsedIds {
    */
   static final int MAX_IDS = 1 << 18;
 
-  private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
-
   private final int maxIds;
   private Map<String, FixOrder> orders = new LinkedHashMap<>();
+  private TradingDays days = TradingDays.endingAt(0);
   private long dayEndNs;
   private boolean isComplete = true;
 
@@ -41,21 +40,19 @@ final class UsedIds {
       isComplete = true;
       latestForgottenMs = latestMs == 0 ? latestForgottenMs : latestMs;
       latestMs = 0;
-      dayEndNs += ((nowNs - dayEndNs) / DAY_NS + 1) * DAY_NS;
+      dayEndNs = days.endNs(nowNs);
     }
   }
 
-  /** Sets the end of this and all later trading days, in seconds after midnight UTC. */
-  void endDaysAt(long secondOfDay, long nowNs) {
+  /** Sets the end of this and all later trading days. */
+  void follow(TradingDays newest, long nowNs) {
     at(nowNs);
-    dayEndNs = dayStartNs(secondOfDay, nowNs) + DAY_NS;
+    days = newest;
+    dayEndNs = days.endNs(nowNs);
   }
 
-  /**
-   * Returns the start of the current trading day, if days end at this second after midnight UTC.
-   */
-  static long dayStartNs(long secondOfDay, long nowNs) {
-    return nowNs - Math.floorMod(nowNs - TimeUnit.SECONDS.toNanos(secondOfDay), DAY_NS);
+  TradingDays days() {
+    return days;
   }
 
   /** Returns whether an order with this TransactTime may belong to an earlier trading day. */
@@ -65,7 +62,7 @@ final class UsedIds {
   }
 
   long dayStartNs() {
-    return dayEndNs - DAY_NS;
+    return days.startNs(dayEndNs - 1);
   }
 
   void put(String id, FixOrder order) {
@@ -98,7 +95,8 @@ final class UsedIds {
   }
 
   /** Restores the fields from a snapshot. The caller then adds the ids. */
-  void restore(long endNs, boolean hasAll) {
+  void restore(TradingDays restored, long endNs, boolean hasAll) {
+    days = restored;
     dayEndNs = endNs;
     isComplete = hasAll;
   }

@@ -128,8 +128,12 @@ final class Counterparty implements Application, AutoCloseable {
     initiator.start();
   }
 
+  Session session() {
+    return Session.lookupSession(session);
+  }
+
   boolean isLoggedOn() {
-    return Session.lookupSession(session).isLoggedOn();
+    return session().isLoggedOn();
   }
 
   /** Sends an order. While there is no connection, the order waits in the store. */

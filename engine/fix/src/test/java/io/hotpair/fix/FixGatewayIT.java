@@ -1,5 +1,6 @@
 package io.hotpair.fix;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,11 +13,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import quickfix.field.Text;
+import quickfix.fix44.NewOrderSingle;
 
 /** Kills real processes while a counterparty trades and recovers according to the FIX protocol. */
 class FixGatewayIT {
@@ -100,9 +104,9 @@ class FixGatewayIT {
     return message.toString();
   }
 
-  /** Logs on as a second process of BOB would, and returns all that it receives. */
-  private static String logOn(String fields) throws IOException {
-    try (Socket socket = connect("BOB", fields)) {
+  /** Logs on as a second process of a counterparty would, and returns all that it receives. */
+  private static String logOn(String compId, String fields) throws IOException {
+    try (Socket socket = connect(compId, fields)) {
       byte[] answer = socket.getInputStream().readAllBytes();
       return new String(answer, StandardCharsets.US_ASCII).replace('\1', '|');
     }
@@ -123,16 +127,58 @@ class FixGatewayIT {
   void shouldKeepAConnectionWhenASecondLogonIsRefused() throws Exception {
     try (Counterparty bob = new Counterparty("BOB", pair.port, directory.resolve("bob"))) {
       WAIT.until("he is logged on", bob::isLoggedOn);
-      String reset = logOn("34=2|108=30|141=Y|");
+      String reset = logOn("BOB", "34=2|108=30|141=Y|");
       assertTrue(reset.contains("|35=5|"), reset);
       assertTrue(reset.contains("|58=MsgSeqNum must be 1 with ResetSeqNumFlag"), reset);
-      String low = logOn("34=1|108=30|");
+      String low = logOn("BOB", "34=1|108=30|");
       assertTrue(low.contains("|58=MsgSeqNum too low, expecting "), low);
       bob.order(1, true);
       bob.order(2, false);
       WAIT.until("his orders trade", () -> bob.executions.size() == 4);
       assertTrue(bob.isLoggedOn());
       assertEquals(List.of(), bob.surprises);
+    }
+  }
+
+  @Test
+  void shouldRecoverInBothDirectionsWithNextExpectedMsgSeqNum() throws Exception {
+    try (Counterparty dave =
+            Counterparty.with("DAVE", pair.port, directory, "EnableNextExpectedMsgSeqNum=Y");
+        Counterparty seller = Counterparty.with("ERIN", pair.port, directory)) {
+      dave.order(1, true);
+      WAIT.until("his bid rests", () -> dave.executions.size() == 1);
+      dave.session().logout();
+      WAIT.until("he has left", () -> !dave.isLoggedOn());
+      seller.order(1, false);
+      WAIT.until("his bid is filled", () -> seller.executions.size() == 2);
+      dave.order(2, true);
+      dave.session().logon();
+      WAIT.until("he has the fill", () -> "0F".equals(dave.orders.get("1")));
+      dave.order(3, false);
+      Map<String, String> filled = Map.of("1", "0F", "2", "0F", "3", "0F");
+      WAIT.until(dave.orders::toString, () -> dave.orders.equals(filled));
+      assertEquals(
+          List.of(), dave.surprises.stream().filter(text -> !text.contains("|35=5|")).toList());
+      assertEquals(2, dave.logons.get());
+    }
+    assertContains(
+        logOn("DAVE", "34=900|108=30|789=900|"), "|35=5|", "NextExpectedMsgSeqNum too high");
+    WAIT.until("the notice", () -> pair.hasLogged("FIX_SEQUENCE_REUSED: DAVE cannot log on"));
+  }
+
+  @Test
+  void shouldNameTheLimitOfALongMessageAndContinue() throws Exception {
+    try (Counterparty fred = Counterparty.with("FRED", pair.port, directory)) {
+      int id = 0;
+      for (int length : new int[] {1_500, 3_000, 100_000, 1}) {
+        NewOrderSingle order = Counterparty.limitOrder(++id, id == 1, 10);
+        order.set(new Text("x".repeat(length)));
+        fred.send(order);
+      }
+      WAIT.until(fred.orders::toString, () -> fred.orders.equals(Map.of("1", "0F", "4", "0F")));
+      assertEquals(2, fred.surprises.size(), fred.surprises::toString);
+      assertContains(fred.surprises.get(0), "|35=3|", "hotpair.operation.max.length");
+      assertContains(fred.surprises.get(1), "|35=3|", "BodyLength is above 16384");
     }
   }
 }

@@ -205,7 +205,7 @@ class FixServiceTest {
             "0 4 35=3|45=4|371=38|372=D|373=6|58=tag 38 is 1.5: it must be a whole number|",
             "0 5 35=3|45=5|371=44|372=D|373=6|58=tag 44 is 99999999999999999: it must be"
                 + " below 900 trillion|",
-            "0 6 35=3|45=6|372=D|373=5|58=the message, or a field of it, is too long|",
+            "0 6 35=3|45=6|371=11|372=D|373=5|58=tag 11 is longer than 255 bytes|",
             "0 7 35=j|45=7|372=R|380=3|58=orders are entered (D), cancelled (F) and replaced (G)"
                 + " here|",
             "0 8 35=8|37="

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.net.ProtocolException;
 import java.util.List;
+import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
 class LogonRequestTest {
@@ -15,7 +16,8 @@ class LogonRequestTest {
   }
 
   private static String forwarded(LogonRequest logon) {
-    return FixText.text(logon.text(), logon.text().capacity());
+    DirectBuffer text = logon.text(TradingDays.endingAt(0));
+    return FixText.text(text, text.capacity());
   }
 
   private static String refusal(String body) {
@@ -25,20 +27,20 @@ class LogonRequestTest {
   @Test
   void shouldForwardTheCheckedIdentityAndNoCredentials() throws ProtocolException {
     LogonRequest logon =
-        parse("35=A|" + HEADER + "98=0|108=30|553=al|554=se=cret|925=next|96=token|20001=key|");
+        parse("35=A|" + HEADER + "98=0|108=30|553=al|554=se=cret|925=next|96=token|20000=key|");
     assertEquals("ALICE", logon.compId());
     assertEquals("HOTPAIR", logon.targetCompId());
     assertEquals("al", logon.username());
     assertEquals("se=cret", logon.password());
     assertEquals(7, logon.sequence());
     assertEquals(30, logon.heartbeatSeconds());
-    assertEquals("35=A|" + HEADER + "98=0|108=30|553=al|", forwarded(logon));
+    assertEquals("35=A|" + HEADER + "98=0|108=30|553=al|20000=0|", forwarded(logon));
   }
 
   @Test
   void shouldNotReadFieldsInsideADataField() throws ProtocolException {
     LogonRequest logon = parse("35=A|95=8|96=x|49=BOB|" + HEADER + "384=2|372=D|372=F|");
-    assertEquals("35=A|" + HEADER, forwarded(logon));
+    assertEquals("35=A|" + HEADER + "20000=0|", forwarded(logon));
   }
 
   @Test
@@ -57,6 +59,8 @@ class LogonRequestTest {
     String malformed = "its Logon is malformed: ";
     assertEquals(malformed + "tag 49 appears more than once", refusal(start + "49=BOB|"));
     assertEquals(malformed + "tag 554 appears more than once", refusal(start + "554=a|554=b|"));
+    assertEquals(
+        malformed + "tag 789 appears more than once", refusal(start + "789=1|".repeat(20)));
     assertEquals(malformed + "tag 95 is not a length", refusal(start + "95=-1|96=x|"));
     assertEquals(
         malformed + "tag 96 has no delimiter where its value should end",

@@ -1,5 +1,6 @@
 package io.hotpair.fix;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -57,6 +58,30 @@ class MalformedMessagesTest {
     String answer = answerTo(4, ORDER + "49=BOB|");
     assertTrue(answer.startsWith("0 2 35=3|45=2|372=D|373=99|58=the message is malformed"), answer);
     assertEquals("0 2 35=3|45=2|371=1|372=D|373=4|58=tag 1 is empty|", answerTo(4, ORDER + "1=|"));
+  }
+
+  private static String answerToLarge(int version, String fields) {
+    return answerTo(version, "56=HOTPAIR|" + ORDER + fields);
+  }
+
+  @Test
+  void shouldAcceptALargeOrderFromVersion6() {
+    String parties = "453=40|" + "448=FIRM|447=D|452=1|".repeat(40);
+    String texts = "58=" + "x".repeat(900) + "|7001=" + "y".repeat(256) + "|1=account|";
+    for (String fields : List.of(parties + "1=account|", texts)) {
+      assertContains(answerToLarge(6, fields), "|39=0|1=account|");
+      assertContains(answerToLarge(5, fields), "35=3|", "or a field of it, is too long");
+    }
+  }
+
+  @Test
+  void shouldNameTheLimitThatAnOrderExceeds() {
+    assertContains(
+        answerToLarge(6, "7001=1|".repeat(1024)), "the message has more than 1024 fields");
+    assertContains(
+        answerToLarge(6, "1=" + "x".repeat(256) + "|"),
+        "|371=1|",
+        "tag 1 is longer than 255 bytes");
   }
 
   @Test

@@ -110,7 +110,7 @@ final class PairProcesses implements AutoCloseable {
   private void startGateway() throws IOException {
     List<String> properties = new ArrayList<>(gatewayProperties);
     properties.add("-Dfix.port=" + port);
-    properties.add("-Dfix.sessions=ALICE,BOB,CAROL,DAVE");
+    properties.add("-Dfix.sessions=ALICE,BOB,CAROL,DAVE,ERIN,FRED");
     properties.add("-Dfix.drop.copies=AUDIT");
     gatewayName = "gateway-" + System.nanoTime();
     gatewayPid = start(gatewayName, FixGateway.class, properties.toArray(String[]::new)).pid();

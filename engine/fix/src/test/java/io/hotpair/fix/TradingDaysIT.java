@@ -6,6 +6,9 @@ import io.hotpair.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.HashMap;
@@ -171,6 +174,48 @@ class TradingDaysIT {
                   + trader.orders
                   + trader.surprises,
           () -> expected.equals(trader.orders));
+    }
+  }
+
+  @Test
+  void shouldResetANewYorkScheduleOnBothSidesOfEachClockChange() throws Exception {
+    ZoneId zone = ZoneId.of("America/New_York");
+    clock = new ShiftedClock(directory);
+    clock.set(ZonedDateTime.now(zone).plusDays(1).with(LocalTime.NOON).toInstant());
+    SystemTime.setTimeSource(clock);
+    try (PairProcesses pair =
+            new PairProcesses(
+                directory,
+                ShiftedClock.class,
+                "-Dfix.daily.resets=ALICE",
+                "-Dfix.day.end=17:00 America/New_York",
+                "-Dfix.sending.time.tolerance.s=0");
+        Counterparty alice =
+            Counterparty.with(
+                "ALICE",
+                pair.port,
+                directory,
+                "CheckLatency=N",
+                "NonStopSession=N",
+                "StartTime=17:05:00",
+                "EndTime=16:55:00",
+                "TimeZone=America/New_York")) {
+      Instant change = Instant.ofEpochMilli(clock.getTime()).plus(Duration.ofDays(3));
+      for (int changes = 0; changes < 2; changes++) {
+        change = zone.getRules().nextTransition(change).getInstant();
+        for (int day = -1; day <= 1; day++) {
+          ZonedDateTime end = change.atZone(zone).plusDays(day).with(LocalTime.of(17, 0));
+          WAIT.until("she is logged on", alice::isLoggedOn);
+          clock.set(end.toInstant());
+          WAIT.until("she has left", () -> !alice.isLoggedOn());
+          clock.set(end.plusMinutes(6).toInstant());
+          WAIT.until(alice.surprises::toString, alice::isLoggedOn);
+          sendFromEach(List.of(alice), Counterparty.limitOrder(++lastId, true, 5), "0");
+          awaitReports(List.of(alice));
+        }
+      }
+      assertEquals(
+          List.of(), alice.surprises.stream().filter(text -> text.contains("too low")).toList());
     }
   }
 }

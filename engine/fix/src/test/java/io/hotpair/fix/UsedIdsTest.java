@@ -36,7 +36,7 @@ class UsedIdsTest {
 
   @Test
   void shouldEndDaysAtTheConfiguredTime() {
-    ids.endDaysAt(TimeUnit.HOURS.toSeconds(22), at("2026-12-22T22:30:00Z"));
+    ids.follow(TradingDays.endingAt(TimeUnit.HOURS.toNanos(22)), at("2026-12-22T22:30:00Z"));
     ids.put("a", order);
     ids.at(at("2026-12-23T21:59:59Z"));
     assertSame(order, ids.get("a"));

@@ -2,6 +2,7 @@ package io.hotpair.engine.cli;
 
 import io.hotpair.engine.command.BuildVersion;
 import io.hotpair.engine.command.OneLineErrors;
+import io.hotpair.engine.events.QueuedOutput;
 import io.hotpair.engine.lab.commands.CheckCommand;
 import io.hotpair.engine.lab.commands.DevCommand;
 import io.hotpair.engine.lab.commands.DrillCommand;
@@ -96,6 +97,9 @@ public final class Hotpair {
   private static final Set<String> LATENCY_SENSITIVE =
       Set.of("node", "watchdog", "gateway", "load");
 
+  /** Commands that must not wait for the reader of their log. */
+  private static final Set<String> SERVING = Set.of("node", "watchdog", "gateway", "console");
+
   /** Commands that print JSON or CSV, which the logging of a user's service must not corrupt. */
   private static final Set<String> PRINTING_DATA = Set.of("doctor", "follow", "journal", "load");
 
@@ -113,8 +117,12 @@ public final class Hotpair {
     if (arguments.length > 0 && LATENCY_SENSITIVE.contains(arguments[0])) {
       CompilerPriority.lower();
     }
-    // Notices and warnings bypass the command's writers. An ASCII locale would garble their paths.
-    System.setErr(new PrintStream(System.err, true, StandardCharsets.UTF_8));
+    if (arguments.length > 0 && SERVING.contains(arguments[0])) {
+      QueuedOutput.replaceStandardStreams();
+    } else {
+      // Notices bypass the command's writers. An ASCII locale would garble their paths.
+      System.setErr(new PrintStream(System.err, true, StandardCharsets.UTF_8));
+    }
     PrintWriter out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
     if (arguments.length > 0 && PRINTING_DATA.contains(arguments[0])) {
       System.setOut(System.err);

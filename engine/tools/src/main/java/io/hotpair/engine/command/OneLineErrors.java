@@ -6,6 +6,7 @@ import io.hotpair.engine.flow.FlowException;
 import io.hotpair.engine.internal.host.NativeAccess;
 import io.hotpair.engine.internal.host.OutOfMemory;
 import io.hotpair.engine.internal.operator.NotDoneException;
+import io.hotpair.engine.internal.text.Spelling;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
 import io.hotpair.engine.process.CommandException;

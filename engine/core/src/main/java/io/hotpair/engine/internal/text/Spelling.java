@@ -1,4 +1,4 @@
-package io.hotpair.engine.command;
+package io.hotpair.engine.internal.text;
 
 import java.util.Collection;
 import java.util.Comparator;
@@ -8,11 +8,11 @@ import org.jspecify.annotations.NullMarked;
 
 /** Finds the word that a mistyped one was meant to be. */
 @NullMarked
-final class Spelling {
+public final class Spelling {
   private Spelling() {}
 
   /** Returns the nearest word that is at most two edits away, or that begins like the typed one. */
-  static Optional<String> nearest(String typed, Collection<String> words) {
+  public static Optional<String> nearest(String typed, Collection<String> words) {
     String lower = typed.toLowerCase(Locale.ROOT);
     int limit = Math.min(2, lower.length() / 2);
     return words.stream()
@@ -22,7 +22,7 @@ final class Spelling {
   }
 
   /** Counts inserted, deleted, replaced and swapped letters. */
-  private static int edits(String one, String other) {
+  public static int edits(String one, String other) {
     int[][] edits = new int[one.length() + 1][other.length() + 1];
     for (int i = 0; i <= one.length(); i++) {
       for (int j = 0; j <= other.length(); j++) {
