@@ -41,6 +41,13 @@ spec:
               labelSelector:
                 matchLabels:
                   app: hotpair-gateway
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: hotpair-gateway
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:

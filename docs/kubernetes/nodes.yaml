@@ -27,6 +27,13 @@ spec:
               labelSelector:
                 matchLabels:
                   member-of: hotpair
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              member-of: hotpair
       automountServiceAccountToken: false
       enableServiceLinks: false
       # A stopping node may write a snapshot.
@@ -46,8 +53,8 @@ spec:
             - node
             - --config=/etc/hotpair/cluster.properties
           env:
-            # The heap may take half of the memory limit, so keep that at 2Gi or more.
-            - {name: HOTPAIR_JAVA_OPTIONS, value: -Xms1g}
+            # Tools in the pod inherit this, and may take a quarter of the memory limit. Stay within that.
+            - {name: HOTPAIR_JAVA_OPTIONS, value: -Xms768m}
           ports:
             - name: status
               containerPort: 8421

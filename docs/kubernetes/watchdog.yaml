@@ -27,6 +27,13 @@ spec:
               labelSelector:
                 matchLabels:
                   member-of: hotpair
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              member-of: hotpair
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:

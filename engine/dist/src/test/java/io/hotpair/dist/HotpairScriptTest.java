@@ -200,6 +200,8 @@ class HotpairScriptTest {
     "4:memory:/, memory/memory.limit_in_bytes, 9223372036854771712, 12288m",
     "0::/, memory.max, 17179869184, 8192m",
     "0::/, memory.max, max, 12288m",
+    "0::/unit, unit/memory.high, 1073741824, 512m",
+    "4:memory:/, memory/memory.limit_in_bytes, 18446744073709551615, 12288m",
     "4:cpu:/, cpu/memory.limit_in_bytes, 536870912, 12288m",
   })
   void shouldGiveANodesHeapHalfOfWhatItsControlGroupsAllow(
@@ -208,6 +210,14 @@ class HotpairScriptTest {
     write("sys/" + file, limit + "\n");
     useHost(24, groups);
     assertTrue(run("node").contains("-Xmx" + heap + "\n"));
+  }
+
+  @Test
+  void shouldLeaveRoomForTheNodeInAToolsContainer() throws IOException, InterruptedException {
+    useHost(24, "0::/");
+    assertTrue(run("journal").contains("-Xmx12288m\n"));
+    write("sys/memory.max", "1073741824\n");
+    assertTrue(run("journal").contains("-Xmx256m\n"));
   }
 
   @Test

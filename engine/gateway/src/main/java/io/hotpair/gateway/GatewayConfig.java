@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +66,11 @@ record GatewayConfig(
     warnOfUnknown(Setting.GATEWAY_RATE_MAX_USERS, rates.keySet(), users, warnings);
     Map<String, Optional<UserTarget>> queryUsers = queryUsers(settings);
     warnOfUnknown(Setting.GATEWAY_QUERY_USERS, queryUsers.keySet(), users, warnings);
+    warnOfImpossible(Setting.GATEWAY_USERS, users.values().stream(), warnings);
+    warnOfImpossible(
+        Setting.GATEWAY_QUERY_USERS,
+        queryUsers.values().stream().flatMap(Optional::stream),
+        warnings);
     Tls tls = tls(settings, files);
     return new GatewayConfig(
         users,
@@ -88,6 +94,19 @@ record GatewayConfig(
               + String.join(", ", unknown)
               + ".");
     }
+  }
+
+  private static void warnOfImpossible(
+      Setting setting, Stream<UserTarget> targets, List<String> warnings) {
+    targets
+        .filter(UserTarget::isImpossibleStream)
+        .map(
+            target ->
+                setting.key()
+                    + " has '"
+                    + target.value()
+                    + "', which is not a stream's name. Is a comma missing?")
+        .forEach(warnings::add);
   }
 
   /** Returns the address to listen on, or throws a {@link SettingsException}. */

@@ -19,8 +19,12 @@ public final class IncarnationFile {
   /** Increments the counter, fsyncs it, and returns the new value. */
   public long next() throws IOException {
     long next = previous() + 1;
-    DurableFiles.replace(file, next + "\n");
+    write(next);
     return next;
+  }
+
+  void write(long incarnation) throws IOException {
+    DurableFiles.replace(file, incarnation + "\n");
   }
 
   private long previous() throws IOException {

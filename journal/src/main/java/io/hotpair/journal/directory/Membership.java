@@ -2,7 +2,9 @@ package io.hotpair.journal.directory;
 
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.disk.DurableFiles;
+import io.hotpair.journal.disk.HeldFile;
 import io.hotpair.journal.disk.KeyValueFile;
+import io.hotpair.journal.disk.Shortage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,6 +88,15 @@ public final class Membership {
     }
   }
 
+  /** Writes the file again if it was deleted, and returns whether it was. */
+  public synchronized boolean rewriteDeleted() {
+    boolean isDeleted = HeldFile.isDeleted(file.toFile());
+    if (isDeleted) {
+      write(kept);
+    }
+    return isDeleted;
+  }
+
   private void write(Kept next) {
     Map<String, String> values = new LinkedHashMap<>();
     values.put("format", Long.toString(FORMAT));
@@ -96,7 +107,7 @@ public final class Membership {
     try {
       DurableFiles.replace(file, KeyValueFile.format(values));
     } catch (IOException e) {
-      throw new JournalException(file + " cannot be written: " + e, e);
+      throw new JournalException(file + " cannot be written: " + e + Shortage.explain(file, e), e);
     }
   }
 

@@ -60,7 +60,7 @@ public record NodeIdentity(String clusterName, int nodeId) {
       throw new JournalException(
           file + " is missing though there are segments: restore it, or move the segments away");
     }
-    write(file, FORMAT);
+    write(directory, false);
   }
 
   public static boolean isMarkedForBatches(Path directory) {
@@ -69,7 +69,7 @@ public record NodeIdentity(String clusterName, int nodeId) {
 
   /** Changes the directory's format durably. This must precede the first batch. */
   public static void markForBatches(Path directory) throws IOException {
-    read(directory).write(directory.resolve(FILE_NAME), FORMAT_WITH_BATCHES);
+    read(directory).write(directory, true);
   }
 
   /** Copies the file to another directory, atomically and durably. */
@@ -78,12 +78,12 @@ public record NodeIdentity(String clusterName, int nodeId) {
         toDirectory.resolve(FILE_NAME), Files.readString(fromDirectory.resolve(FILE_NAME)));
   }
 
-  private void write(Path file, long format) throws IOException {
+  void write(Path directory, boolean hasBatches) throws IOException {
     Map<String, String> values = new LinkedHashMap<>();
-    values.put("format", Long.toString(format));
+    values.put("format", Long.toString(hasBatches ? FORMAT_WITH_BATCHES : FORMAT));
     values.put("cluster", clusterName);
     values.put("node", Integer.toString(nodeId));
-    DurableFiles.replace(file, KeyValueFile.format(values));
+    DurableFiles.replace(directory.resolve(FILE_NAME), KeyValueFile.format(values));
   }
 
   private static boolean hasTakenPart(Path directory) {

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 public final class SkipFile {
   private SkipFile() {}
 
-  private static Path path(Path journal) {
+  static Path path(Path journal) {
     return journal.resolve(SegmentStore.DIRECTORY_NAME).resolve("SKIPS");
   }
 

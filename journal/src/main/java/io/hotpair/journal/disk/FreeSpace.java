@@ -4,6 +4,7 @@ import io.hotpair.journal.JournalException;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
@@ -38,6 +39,8 @@ public final class FreeSpace {
                 + minFreeBytes
                 + " (minFreeBytes). Free disk space and restart the node");
       }
+    } catch (NoSuchFileException e) {
+      // The directory was deleted, and is about to be written again.
     } catch (IOException e) {
       throw new JournalException(directory + ": cannot read the disk's free space: " + e, e);
     }

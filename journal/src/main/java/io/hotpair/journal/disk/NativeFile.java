@@ -29,6 +29,11 @@ public final class NativeFile implements AutoCloseable {
 
   private static final int DONT_NEED = 4;
 
+  // The length of a struct statvfs in longs, and the indexes of f_files and f_favail.
+  private static final int STATVFS_FIELDS = 16;
+  private static final int INODES = 5;
+  private static final int AVAILABLE_INODES = 7;
+
   // F_OFD_SETLK, F_WRLCK, F_UNLCK and the length of a struct flock.
   private static final int SET_LOCK = 37;
   private static final short LOCKED = 1;
@@ -69,6 +74,8 @@ public final class NativeFile implements AutoCloseable {
 
   private static native int close(int file);
 
+  private static native int statvfs(byte[] path, long[] result);
+
   private static native String strerror(int error);
 
   private static String describe(int error) {
@@ -78,6 +85,13 @@ public final class NativeFile implements AutoCloseable {
   /** Returns whether this platform supports the native calls. */
   public static boolean isSupported() {
     return IS_SUPPORTED;
+  }
+
+  /** Returns how many more files a file system can have, or -1 if that is unlimited or unknown. */
+  static long freeInodes(Path path) {
+    long[] fields = new long[STATVFS_FIELDS];
+    boolean isKnown = IS_SUPPORTED && statvfs(nameOf(path), fields) == 0 && fields[INODES] > 0;
+    return isKnown ? fields[AVAILABLE_INODES] : -1;
   }
 
   /** Opens an existing file. */

@@ -111,6 +111,12 @@ public final class SegmentStore {
     DurableFiles.forceTree(aside);
   }
 
+  /** Returns the number of the spare segment's files, or 0 if there is no spare. */
+  public int spareFiles() {
+    String[] names = spare.toFile().list();
+    return names == null ? 0 : names.length;
+  }
+
   /** Replaces and fsyncs the header of the spare segment. */
   public void rewriteSpare(SegmentHeader header) throws IOException {
     header.write(spare);

@@ -9,10 +9,12 @@ import io.hotpair.journal.directory.DiskLayout;
 import io.hotpair.journal.directory.IncarnationFile;
 import io.hotpair.journal.directory.Membership;
 import io.hotpair.journal.directory.NodeIdentity;
+import io.hotpair.journal.directory.OpenDirectory;
 import io.hotpair.journal.directory.SetAside;
 import io.hotpair.journal.directory.SkipFile;
 import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.disk.LockFile;
+import io.hotpair.journal.disk.Shortage;
 import io.hotpair.journal.record.BatchWriter;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.record.PackWriter;
@@ -41,17 +43,16 @@ import org.agrona.DirectBuffer;
  */
 public final class ChronicleJournal implements SegmentedJournal {
   private final Context context;
-  private final LockFile lock;
+  private final OpenDirectory directory;
+  private final HeldSegments held;
   private final WritableSegments segments;
   private final DiskFailures failures;
   private final EpochTable epochs;
   private volatile EpochTable publishedEpochs;
-  private volatile SkipTable skips;
   private volatile boolean areBatchesAllowed;
-  private volatile boolean storesBatches;
+  private boolean isReleased;
   private final int maxRecordLength;
   private final RollPlan rollPlan;
-  private final long incarnation;
   private final boolean gaveUpRecords;
   private final boolean hasLostWrites;
   private final AtomicLong lastSequence;
@@ -64,15 +65,13 @@ public final class ChronicleJournal implements SegmentedJournal {
 
   private ChronicleJournal(Context context, LockFile lock) throws IOException {
     this.context = context;
-    this.lock = lock;
     maxRecordLength = context.maxRecordLength();
     rollPlan = new RollPlan(context.segmentMaxRecords, context.segmentTargetBytes);
     SegmentStore store = new SegmentStore(context.directory);
-    new NodeIdentity(context.clusterName, context.nodeId)
-        .claim(context.directory, !store.list().isEmpty());
-    storesBatches = NodeIdentity.isMarkedForBatches(context.directory);
+    NodeIdentity identity = new NodeIdentity(context.clusterName, context.nodeId);
+    identity.claim(context.directory, !store.list().isEmpty());
     store.prepare();
-    skips = SkipFile.read(context.directory);
+    SkipTable skips = SkipFile.read(context.directory);
     WriteErrors writeErrors = new WriteErrors(context.directory);
     failures = new DiskFailures(context.directory, writeErrors);
     new FoundFiles(store, writeErrors).settle();
@@ -93,7 +92,9 @@ public final class ChronicleJournal implements SegmentedJournal {
             context.archiveDirectory,
             writeErrors);
     segments.forceFound(lastSequence());
-    incarnation = new IncarnationFile(context.directory).next();
+    long incarnation = new IncarnationFile(context.directory).next();
+    directory = new OpenDirectory(context.directory, lock, identity, incarnation, skips);
+    held = new HeldSegments(store, segments, rollPlan, this::lastSequence);
     segments.begin(epochs, lastSequence());
     rollPlan.onSegment(lastSequence() + 1);
     writeErrors.deleteStaleRecord();
@@ -120,14 +121,15 @@ public final class ChronicleJournal implements SegmentedJournal {
       return new ChronicleJournal(context, lock);
     } catch (IOException e) {
       CloseHelper.quietClose(lock);
-      String remedy = new WriteErrors(directory).remedy();
+      String remedy = new WriteErrors(directory).remedy() + Shortage.explain(directory, e);
       throw new JournalException("cannot open the journal " + directory + ": " + e + remedy, e);
     } catch (JournalException e) {
       CloseHelper.quietClose(lock);
       throw e;
     } catch (RuntimeException | AssertionError | InternalError e) {
       CloseHelper.quietClose(lock);
-      throw new JournalException("cannot open the journal " + directory + ": " + e, e);
+      throw new JournalException(
+          "cannot open the journal " + directory + ": " + e + Shortage.explain(directory, e), e);
     }
   }
 
@@ -141,7 +143,7 @@ public final class ChronicleJournal implements SegmentedJournal {
    * node uses in the cluster comes from the watchdog, and is greater than this number.
    */
   public long incarnation() {
-    return incarnation;
+    return directory.incarnation();
   }
 
   /**
@@ -177,14 +179,13 @@ public final class ChronicleJournal implements SegmentedJournal {
 
   @Override
   public SkipTable skips() {
-    return skips;
+    return directory.skips();
   }
 
   @Override
   public void storeSkips(SkipTable table) {
     failures.requireUsable();
-    failures.runUninterrupted("store its skips", () -> SkipFile.write(context.directory, table));
-    skips = table;
+    failures.runUninterrupted("store its skips", () -> directory.storeSkips(table));
   }
 
   @Override
@@ -218,7 +219,7 @@ public final class ChronicleJournal implements SegmentedJournal {
   public void append(PackWriter pack) {
     failures.requireUsable();
     long last = pack.lastSequence();
-    if ((pack instanceof BatchWriter && !storesBatches)
+    if ((pack instanceof BatchWriter && !directory.storesBatches())
         || !pack.continues(lastSequence.getPlain(), epochs.lastEpoch())
         || rollPlan.mustRoll(last)
         || rollPlan.shouldRoll(last)) {
@@ -333,9 +334,27 @@ public final class ChronicleJournal implements SegmentedJournal {
     runInBackground(
         "create its next segment",
         () -> segments.maintain(publishedEpochs, next.firstSequence(), isNear));
-    if (areBatchesAllowed && !storesBatches) {
-      runInBackground("change its format", () -> NodeIdentity.markForBatches(context.directory));
-      storesBatches = true;
+    if (areBatchesAllowed && !directory.storesBatches()) {
+      runInBackground("change its format", directory::markForBatches);
+    }
+  }
+
+  @Override
+  public boolean rewriteDeleted() throws IOException {
+    synchronized (held) {
+      boolean isAnyDeleted = directory.rewriteDeleted();
+      if (!isReleased && held.rewriteDeleted()) {
+        corrupt.onTruncated(0); // a cursor may have missed the files, and finds real damage again
+        return true;
+      }
+      return isAnyDeleted;
+    }
+  }
+
+  @Override
+  public Path lostSegment() {
+    synchronized (held) {
+      return held.lost();
     }
   }
 
@@ -496,7 +515,10 @@ public final class ChronicleJournal implements SegmentedJournal {
       }
     } finally {
       failures.close();
-      CloseHelper.closeAll(segments, lock);
+      synchronized (held) {
+        isReleased = true;
+        CloseHelper.closeAll(held, segments, directory);
+      }
     }
   }
 

@@ -1,6 +1,7 @@
 package io.hotpair.journal.writer;
 
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.disk.Shortage;
 import io.hotpair.journal.segment.WriteErrors;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,6 +66,7 @@ final class DiskFailures {
             + what
             + ": "
             + cause
+            + Shortage.explain(directory, cause)
             + ". Check the disk, then restart the node",
         cause);
   }

@@ -1,6 +1,8 @@
 package io.hotpair.journal.writer;
 
 import io.hotpair.journal.Journal;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.agrona.concurrent.Agent;
 
@@ -32,4 +34,18 @@ public interface SegmentedJournal extends Journal {
    * journal has no pages.
    */
   Agent pageToucher();
+
+  /**
+   * Writes the files again that something has deleted, and returns whether there were any. It can
+   * restore only the segments that an earlier call has seen, so call it about ten times a second,
+   * from a background thread.
+   */
+  default boolean rewriteDeleted() throws IOException {
+    return false;
+  }
+
+  /** Returns a deleted segment that {@link #rewriteDeleted} cannot restore, or null. */
+  default Path lostSegment() {
+    return null;
+  }
 }

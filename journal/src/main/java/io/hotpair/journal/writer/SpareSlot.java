@@ -34,6 +34,9 @@ final class SpareSlot implements AutoCloseable {
   private final AtomicReference<State> state = new AtomicReference<>(State.EMPTY);
   private volatile SpareSegment made;
 
+  /** Reveals that something has deleted a file of the spare. */
+  private volatile int madeFiles;
+
   SpareSlot(SegmentStore store, FreeSpace space, WriteErrors errors) {
     this.store = store;
     this.space = space;
@@ -48,7 +51,10 @@ final class SpareSlot implements AutoCloseable {
    */
   void make(SegmentId next, SegmentHeader header, boolean mustFit) throws IOException {
     State now = state.get();
-    boolean isGood = now == State.READY && (!mustFit || made.fits(next, header.epochs()));
+    boolean isGood =
+        now == State.READY
+            && store.spareFiles() == madeFiles
+            && (!mustFit || made.fits(next, header.epochs()));
     boolean isFree = now == State.EMPTY || now == State.READY;
     if (isGood || !isFree || !state.compareAndSet(now, State.CREATING)) {
       return;
@@ -59,6 +65,7 @@ final class SpareSlot implements AutoCloseable {
     boolean isMade = false;
     try {
       made = create(next, header);
+      madeFiles = store.spareFiles();
       isMade = true;
     } finally {
       handOver(isMade);

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -382,6 +383,11 @@ public final class WritableSegments implements AutoCloseable {
   void force(long lastSequence) throws IOException {
     forceBefore();
     appender.force(lastSequence);
+  }
+
+  /** Returns the lock under which segments are deleted. The owner thread never waits for it. */
+  Lock removalLock() {
+    return removal;
   }
 
   /** Returns the current segment map. Thread-safe. */

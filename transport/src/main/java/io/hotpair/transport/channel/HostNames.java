@@ -47,6 +47,7 @@ public final class HostNames implements NameResolverAgent {
   private volatile boolean isV6;
 
   private int workCount;
+  private Runnable cycleTask = () -> {};
 
   private static final class Host {
     private final String name;
@@ -167,8 +168,14 @@ public final class HostNames implements NameResolverAgent {
     workCount = 1;
   }
 
+  /** Adds a task to this agent, the only one that a driver runs for us in every threading mode. */
+  public void onEachCycle(Runnable task) {
+    cycleTask = task;
+  }
+
   @Override
   public int doWork() {
+    cycleTask.run();
     return workCount;
   }
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.MappedByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -39,7 +40,7 @@ public final class DriverDirectory implements AutoCloseable {
   private static final long BEAT_POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private final Path path;
-  private final ProcessLock lock;
+  private volatile ProcessLock lock;
 
   private DriverDirectory(Path path, ProcessLock lock) {
     this.path = path;
@@ -100,12 +101,21 @@ public final class DriverDirectory implements AutoCloseable {
         File directory = new File(entry.getParentFile(), matcher.group(1));
         Path lock = lockOf(directory.toPath());
         if (Files.exists(lock)) {
-          ProcessLock.removeIfFree(lock, () -> IoUtil.delete(directory, true));
+          ProcessLock.removeIfFree(lock, () -> delete(directory));
         } else if (!hasHeartbeat(directory, Long.parseLong(matcher.group(3)))) {
-          IoUtil.delete(directory, true);
+          delete(directory);
         }
       }
     }
+  }
+
+  /** Follows no link, because those of a {@link DirectoryRepair} may now lead anywhere. */
+  private static void delete(File file) {
+    File[] entries = Files.isSymbolicLink(file.toPath()) ? null : file.listFiles();
+    if (entries != null) {
+      Arrays.stream(entries).forEach(DriverDirectory::delete);
+    }
+    file.delete();
   }
 
   /**
@@ -134,6 +144,14 @@ public final class DriverDirectory implements AutoCloseable {
       return false; // the driver died before its first heartbeat
     } finally {
       BufferUtil.free(mapped);
+    }
+  }
+
+  /** Replaces a deleted lock file. */
+  void lockAgain() throws IOException {
+    if (!Files.exists(lockOf(path))) {
+      lock.close();
+      lock = ProcessLock.hold(lockOf(path));
     }
   }
 

@@ -30,6 +30,7 @@ final class EmbeddedDriver implements AutoCloseable {
   private final StreamBudget budget;
   private final ClientCapacity room;
   private final MediaDriver driver;
+  private final DirectoryRepair repair;
   private final TurnClock turnClock = new TurnClock();
   private final Bursts bursts = new Bursts();
   private final SteadyInvoker invoker;
@@ -50,7 +51,9 @@ final class EmbeddedDriver implements AutoCloseable {
       BufferNeed.Reserves reserves = need == null ? null : need.reserves(counters);
       budget = reserves == null ? null : new StreamBudget(reserves, memory, System::nanoTime);
       room = context.newCapacity(clock, memory, budget);
+      repair = new DirectoryRepair(directory, memory, context.errorHandler);
       driver = launch(context, counters, keys, sockets);
+      repair.start();
       AgentInvoker shared = driver.sharedAgentInvoker();
       invoker =
           shared == null
@@ -76,6 +79,7 @@ final class EmbeddedDriver implements AutoCloseable {
         new ReceiveEndpoint.Policy(keys.newGate(), keys.speakers(), room, images, warnings);
     var names =
         new HostNames(context.hostLookup, HostNames.LOOKUP_INTERVAL_NS, context.errorHandler);
+    names.onEachCycle(repair::poll);
     if (context.threadingMode == ThreadingMode.INVOKER) {
       names.surviveInterrupts();
     }
@@ -141,6 +145,6 @@ final class EmbeddedDriver implements AutoCloseable {
 
   @Override
   public void close() {
-    CloseHelper.quietCloseAll(driver, directory);
+    CloseHelper.quietCloseAll(repair, driver, directory);
   }
 }

@@ -13,7 +13,7 @@ import java.nio.file.Path;
  * killed process keeps its claim until its successor starts. Thread-safe.
  */
 public final class SharedMemory implements StreamBudget.Memory {
-  private static final String CLAIM_FILE = "claim";
+  public static final String CLAIM_FILE = "claim";
   private static final int KIB = 1024;
 
   private final File directory;
@@ -67,5 +67,12 @@ public final class SharedMemory implements StreamBudget.Memory {
     } catch (IOException e) {
       // The driver cannot create a buffer either, and reports that. The next claim tries again.
     }
+  }
+
+  /** Publishes the claim again, after its file was deleted. */
+  public synchronized void claimAgain() {
+    long bytes = claimedBytes;
+    claimedBytes = 0;
+    claim(bytes);
   }
 }

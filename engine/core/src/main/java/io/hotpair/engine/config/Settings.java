@@ -1,5 +1,6 @@
 package io.hotpair.engine.config;
 
+import io.hotpair.engine.internal.text.Spelling;
 import io.hotpair.engine.internal.text.TextEncoding;
 import java.io.IOException;
 import java.io.Writer;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,6 +27,7 @@ public final class Settings {
       Set.of(Setting.MTU, Setting.RING_SIZE, Setting.HEARTBEAT_INTERVAL_US, Setting.WARM_UP);
 
   private static final String PREFIX = "hotpair.";
+  private static final Pattern JOINED_HOSTS = Pattern.compile("=.*=|;|[^\\s=]\\s+[^\\s=]");
 
   /**
    * Hotpair's environment variables, and those that Kubernetes sets for a service named hotpair.
@@ -178,6 +181,11 @@ public final class Settings {
     if (Setting.of(PREFIX + key) != null) {
       return "; did you mean '" + PREFIX + key + "'?";
     }
+    Optional<String> similar =
+        Spelling.nearest(key, Stream.of(Setting.values()).map(Setting::key).toList());
+    if (similar.isPresent()) {
+      return "; did you mean '" + similar.get() + "'?";
+    }
     String part = key.substring(key.lastIndexOf('.') + 1);
     for (Setting setting : Setting.values()) {
       if (setting.key().endsWith(part)) {
@@ -266,12 +274,44 @@ public final class Settings {
    */
   public List<String> warnings() {
     String remedy = " more than once, and only the last line counts. Remove the others.";
-    return Stream.concat(
+    return Stream.of(
             repeatedKeys.keySet().stream().map(key -> origin + " sets " + key + remedy),
+            misspeltProperties(),
+            joinedHosts(),
             values.keySet().stream()
                 .filter(setting -> !setting.hasEffect())
                 .map(setting -> setting.key() + " has no effect: remove it. " + setting.meaning()))
+        .flatMap(each -> each)
         .toList();
+  }
+
+  private Stream<String> misspeltProperties() {
+    return Spelling.misspeltProperties(
+            PREFIX, key -> Setting.of(key) != null && !isGiven(Setting.of(key)))
+        .entrySet()
+        .stream()
+        .map(
+            typo ->
+                "The system property "
+                    + typo.getKey()
+                    + " is ignored. Did you mean "
+                    + typo.getValue()
+                    + "?");
+  }
+
+  /**
+   * With multicast, no process needs the others' addresses, so a list could lose a host unnoticed.
+   */
+  private Stream<String> joinedHosts() {
+    return Stream.of(Setting.NODES, Setting.OBSERVERS, Setting.WATCHDOGS)
+        .flatMap(
+            list ->
+                Stream.of(get(list).split(","))
+                    .map(String::strip)
+                    .filter(JOINED_HOSTS.asPredicate())
+                    .map(
+                        entry ->
+                            list.key() + " has '" + entry + "' as one host. Is a comma missing?"));
   }
 
   /**

@@ -7,14 +7,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
 
-/** Appends lines to an event log's file, and rotates the file when it is full. Not thread-safe. */
+/**
+ * Appends lines to an event log's file, and rotates the file when it is full. Starts a new file if
+ * another program renames or deletes it. Not thread-safe.
+ */
 final class EventFile implements AutoCloseable {
   static final long FULL_LENGTH = 16 << 20;
 
   private final Path file;
   private final Path rotated;
   private FileChannel channel;
+
+  /** Identifies the open file, which its name ceases to do if logrotate renames it. */
+  private Object key;
 
   /** Whether the file may end with a partial line, after a killed process or a full disk. */
   private boolean isTorn = true;
@@ -26,8 +34,26 @@ final class EventFile implements AutoCloseable {
   }
 
   private FileChannel open() throws IOException {
-    return FileChannel.open(
-        file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    FileChannel opened =
+        FileChannel.open(
+            file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    key = keyOfName();
+    isTorn = true;
+    return opened;
+  }
+
+  private Object keyOfName() {
+    try {
+      return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+    } catch (IOException e) {
+      return null;
+    }
+  }
+
+  private void reopen() throws IOException {
+    FileChannel former = channel;
+    channel = open();
+    former.close();
   }
 
   /**
@@ -35,6 +61,10 @@ final class EventFile implements AutoCloseable {
    * needs the disk more. The next call tries again.
    */
   void append(ByteBuffer lines) throws IOException {
+    // If the whole directory has moved, the open file is the best place for the lines.
+    if (!Objects.equals(key, keyOfName()) && Files.isDirectory(file.getParent())) {
+      reopen();
+    }
     if (channel.size() >= FULL_LENGTH) {
       rotate();
     }
@@ -57,9 +87,7 @@ final class EventFile implements AutoCloseable {
     if (file.toFile().length() >= FULL_LENGTH) {
       Files.move(file, rotated, StandardCopyOption.ATOMIC_MOVE);
     }
-    FileChannel full = channel;
-    channel = open();
-    full.close();
+    reopen();
   }
 
   /** Terminates a partial last line, so that the next event starts on a new line. */

@@ -3,6 +3,7 @@ package io.hotpair.engine.events;
 import io.hotpair.engine.internal.text.JsonText;
 import io.hotpair.engine.internal.threads.CallbackThreads;
 import io.hotpair.journal.disk.DurableFiles;
+import io.hotpair.journal.disk.Shortage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -230,8 +231,9 @@ public final class EventLog implements AutoCloseable {
               + file
               + " cannot be written ("
               + e.getMessage()
-              + "). Events are lost, but the process keeps serving. Free space on that disk,"
-              + " or repair it.");
+              + ")"
+              + Shortage.explain(file, e)
+              + ". Events are lost until that is fixed, but the process keeps serving.");
     }
   }
 

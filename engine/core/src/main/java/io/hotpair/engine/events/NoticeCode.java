@@ -377,12 +377,12 @@ public enum NoticeCode {
   EVENT_LOG_FAILED(
       "The event log cannot be written.",
       "Events are lost. The process keeps serving.",
-      "Free space on that disk, or repair it."),
+      "Free the resource that the notice names, or repair the disk."),
   STATUS_FILE_FAILED(
       "The status file in `/dev/shm` cannot be written.",
       "The process keeps serving, but `hotpair status` and the console may miss it or"
           + " its notices.",
-      "Make that directory writable, and free space in it."),
+      "Make that directory writable, and free space and inodes in it."),
 
   // Network, clients and keys
   CLIENT_PATH_BROKEN(
@@ -543,7 +543,23 @@ public enum NoticeCode {
   LINK_UNDECLARED(
       "Another component has a link from one of this node's streams, but this node's configuration lacks that link.",
       "Outputs that the link needs can be LOST, because this node keeps them only until it restarts.",
-      "Find the component that reads the stream. Add its link to the system file, or call `ReplicaContext.feeds` on all replicas of this component. Then restart one node at a time. To remove the link instead, restart the other component without it first, and then these nodes, whose disks would otherwise fill.");
+      "Find the component that reads the stream. Add its link to the system file, or call `ReplicaContext.feeds` on all replicas of this component. Then restart one node at a time. To remove the link instead, restart the other component without it first, and then these nodes, whose disks would otherwise fill."),
+  FILES_DELETED(
+      "Something has deleted files in this node's `hotpair.dir`, and the node has written them again.",
+      "The node keeps serving. Older snapshots and `given-up` stay deleted. If `LOCK` was deleted, the directory counts as moved at the next start.",
+      "Find and stop what deletes the files. Then restart one node at a time, while the other is hot, so that the watchdog records the directory."),
+  FILES_MISSING(
+      "Files in this node's `hotpair.dir` are gone, and the node cannot write them again.",
+      "If the node stops while no other node is hot, committed operations can be LOST.",
+      "Fix the cause that the notice names, and the node tries again. Or, while the other node is hot, restart this node with an empty `hotpair.dir`."),
+  INODES_LOW(
+      "The file system of `hotpair.dir` has fewer than 100 free inodes.",
+      "Without inodes, the node stops at its next view or journal segment.",
+      "Delete other programs' small files on that file system. `df -i` shows the inodes."),
+  SHARED_MEMORY_DELETED(
+      "Something has deleted the media driver's files in `/dev/shm` or `hotpair.aeron.dir`.",
+      "The process keeps serving, and restores the files of an embedded driver. Until it restarts, tools read its counters only if they run as its user or as root, and see its process id. An external driver opens no new streams.",
+      "Set `RemoveIPC=no` in `logind.conf`, or use a system user, and exempt the files from cleaners. If the driver is external, or a console runs elsewhere, restart one host's processes at a time.");
 
   private final String meaning;
   private final String impact;

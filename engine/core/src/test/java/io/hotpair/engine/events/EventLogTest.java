@@ -24,6 +24,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EventLogTest {
   private static final Pattern LINE =
@@ -235,5 +237,20 @@ class EventLogTest {
     try (EventLog log = EventLog.open(directory.resolve("e"), "node-0")) {
       assertThrows(IllegalArgumentException.class, () -> log.event("odd", "key"));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldFollowItsNameAfterLogrotate(boolean isCreated) throws IOException {
+    Path renamed = directory.resolve("events.jsonl-20270102");
+    try (EventLog log = EventLog.open(directory.resolve("events.jsonl"), "node-0")) {
+      Files.move(log.file(), renamed);
+      if (isCreated) {
+        Files.createFile(log.file());
+      }
+      log.event("later");
+    }
+    assertEquals("", Files.readString(renamed));
+    assertTrue(Files.readString(directory.resolve("events.jsonl")).contains("later"));
   }
 }

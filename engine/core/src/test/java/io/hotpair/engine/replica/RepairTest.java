@@ -8,11 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.client.AsyncClient;
 import io.hotpair.engine.client.FollowerContext;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.client.Output;
 import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.internal.status.ProcessFile;
 import io.hotpair.engine.internal.storage.RepairNeededException;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.directory.JournalReader;
@@ -23,8 +26,12 @@ import io.hotpair.testing.AnswerCounter;
 import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -186,6 +193,94 @@ class RepairTest {
     flipValue(pair.journal(node).resolve("segments"), 100 ^ (1L << 40));
     pair.start(node);
     followUntil("every output", () -> received == offered);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {".*", "/segments/.*", ".*\\.cq4", "/(snapshots|outputs).*", "/[A-Z]+"})
+  void shouldWriteTheOnlyCopyAgainIfItIsDeleted(String deleted) throws IOException {
+    int node = 1 - stopStandby();
+    for (int round = 0; round < 100 && pair.firstSequence(node) == 1; round++) {
+      offer(FEW);
+      takeSnapshot(node);
+    }
+    offer(FEW);
+    // A launch holds its files at once, but a new segment is held only a moment later.
+    pair.stop(node);
+    pair.start(node);
+    offer(1);
+    awaitRewritten(pair.journal(node), delete(pair.journal(node), deleted));
+    await("the notice", () -> hasNotice(node, NoticeCode.FILES_DELETED));
+    offer(FEW);
+    assertNull(pair.failure(node));
+
+    Path files = pair.journal(node);
+    await(
+        "every record on the disk",
+        () -> JournalReader.open(files).lastSequence() == pair.replica(node).held());
+    pair.start(1 - node);
+    await("a hot standby", pair::isWhole);
+    pair.stop(node);
+    pair.start(node);
+    await("a hot standby", pair::isWhole);
+    assertFalse(Files.exists(files.resolve(SetAside.DIRECTORY_NAME)));
+    pair.stop(1 - node);
+    followUntil("every output", () -> received == offered);
+  }
+
+  @Test
+  void shouldServeNewClientsAndARestartedNodeAfterSharedMemoryIsDeleted() throws IOException {
+    for (int round = 0; round < 2; round++) {
+      for (int node = 0; node < 2; node++) {
+        Path files = pair.journal(node);
+        Path driver = Path.of(pair.replica(node).driverDirectory());
+        delete(driver, ".*");
+        await("the counters", () -> Files.exists(driver.resolve("cnc.dat")));
+        await(
+            "the status",
+            () ->
+                ProcessFile.running(files).stream()
+                    .anyMatch(
+                        process -> process.notices().toString().contains("SHARED_MEMORY_DELETED")));
+      }
+      offer(FEW);
+    }
+    int standby = stopStandby();
+    pair.start(standby);
+    await("a hot standby", pair::isWhole);
+    try (AsyncClient embedded = pair.replica(1 - standby).client()) {
+      byte[] operation =
+          ByteBuffer.allocate(2 * Long.BYTES)
+              .order(ByteOrder.nativeOrder())
+              .putLong(1)
+              .putLong(MARK + ++offered)
+              .array();
+      embedded.submit(operation, Duration.ofMinutes(1)).join();
+    }
+    followUntil("every output", () -> received == offered);
+  }
+
+  private boolean hasNotice(int node, NoticeCode code) {
+    return pair.replica(node).status().notices().stream().anyMatch(each -> each.code() == code);
+  }
+
+  /** Deletes the matching files and directories, as a cleaner would, and returns them. */
+  private static List<Path> delete(Path root, String pattern) throws IOException {
+    List<Path> matching =
+        TestFiles.walk(root)
+            .filter(path -> path.toString().substring(root.toString().length()).matches(pattern))
+            .sorted(Comparator.reverseOrder())
+            .toList();
+    matching.forEach(path -> path.toFile().delete()); // the node may refill a directory meanwhile
+    return matching;
+  }
+
+  private static void awaitRewritten(Path root, List<Path> deleted) {
+    for (Path path : deleted) {
+      String name = root.relativize(path).toString();
+      if (!name.matches(".*(\\.tmp-|DIGESTS|PROOF|events|disk.probe|rehearsal).*")) {
+        await(name, () -> Files.exists(path));
+      }
+    }
   }
 
   /** The repaired node must be able to serve every output by itself. */

@@ -164,6 +164,9 @@ public class LoginAcceptor<L extends Login> implements AutoCloseable {
     if (next == null) {
       return null;
     }
+    if (authenticated.isEmpty()) {
+      selector.wakeup(); // further logins may be waiting for room, and must not wait for a tick
+    }
     Login login = next.accepted.login();
     if (settings.access().stillAdmits(login, next.checkedWith)) {
       return next.accepted;

@@ -1,6 +1,12 @@
 package io.hotpair.engine.flow;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.regex.Pattern;
 
 /**
  * File formats that the user must first convert with another program. They are recognized by their
@@ -18,6 +24,12 @@ enum ForeignFormat {
   PARQUET("PAR1", "a Parquet file; write it as CSV, without a header"),
   OLD_EXCEL("\320\317\021\340", "a spreadsheet; save it as CSV, unchanged");
 
+  private static final int SAMPLE_LENGTH = 256;
+
+  /** A byte order mark of UTF-16, or no control characters. A valid length starts with one. */
+  private static final Pattern TEXT =
+      Pattern.compile("(?s)(\\xFF\\xFE|\\xFE\\xFF).*|[\\t\\n\\r\\x20-\\xFF]+");
+
   private final String start;
   private final String advice;
 
@@ -34,5 +46,37 @@ enum ForeignFormat {
       }
     }
     return null;
+  }
+
+  /**
+   * Returns advice if a file that is not a valid file of operations has a known format, else null.
+   */
+  static String ofOperations(Path file) {
+    String start;
+    try (InputStream content = Files.newInputStream(file)) {
+      start = new String(content.readNBytes(SAMPLE_LENGTH), StandardCharsets.ISO_8859_1);
+    } catch (IOException e) {
+      return null;
+    }
+    if (start.startsWith("\037\213")) {
+      return "is packed with gzip; unpack it (gunzip FILE)";
+    }
+    if (start.startsWith("PK\003\004")) {
+      return "is a .zip; unpack it, then name the file of operations that was in it";
+    }
+    String known =
+        Arrays.stream(values())
+            .filter(format -> format.isArchive() && start.startsWith(format.start))
+            .findFirst()
+            .map(format -> "is " + format.advice)
+            .orElse(null);
+    return known != null || !TEXT.matcher(start).matches()
+        ? known
+        : "is text, but a file of operations is binary: each operation follows its length, as a"
+            + " 4-byte big-endian integer. 'hotpair journal export --format operations' writes one";
+  }
+
+  private boolean isArchive() {
+    return this == XZ || this == BZIP2 || this == ZSTANDARD;
   }
 }

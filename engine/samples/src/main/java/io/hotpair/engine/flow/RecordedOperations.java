@@ -45,7 +45,12 @@ final class RecordedOperations implements OperationSource {
   /** Reads the entire file once, so that errors are reported before a run starts. */
   RecordedOperations(Path file) {
     this.file = file;
-    operation = new byte[longestOf(file)];
+    try {
+      operation = new byte[longestOf(file)];
+    } catch (FlowException e) {
+      String format = ForeignFormat.ofOperations(file);
+      throw format == null ? e : new FlowException(file + ": " + format, e);
+    }
     rewind();
   }
 
@@ -85,7 +90,10 @@ final class RecordedOperations implements OperationSource {
         if (length == SenderList.MARKER) {
           readSender(input);
           offset += Integer.BYTES + encoded.capacity();
-          length = input.readInt();
+          if (!sender.equals(Sender.ANONYMOUS) && !hasMore(input)) {
+            throw new EOFException(); // only the marker that resets the sender may come last
+          }
+          continue;
         }
         senders.add(sender);
         boolean isQuery = length == Query.MARKER;
@@ -160,16 +168,17 @@ final class RecordedOperations implements OperationSource {
   }
 
   private int readLength() throws IOException {
-    if (!hasMore(input)) {
-      input.close();
-      rewind();
+    while (true) {
+      if (!hasMore(input)) {
+        input.close();
+        rewind();
+      }
+      int length = input.readInt();
+      if (length != SenderList.MARKER) {
+        return length;
+      }
+      readSender(input);
     }
-    int length = input.readInt();
-    if (length != SenderList.MARKER) {
-      return length;
-    }
-    readSender(input);
-    return input.readInt();
   }
 
   @Override

@@ -5,14 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.service.Sender;
+import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.GZIPOutputStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +68,19 @@ class RecordedOperationsTest {
     Files.delete(file);
     assertTrue(refusal(Optional.of(file)).contains("no such file"));
     assertTrue(refusal(Optional.empty()).contains("--operations"));
+  }
+
+  @Test
+  void shouldNameAPackedFileAndAText() throws IOException {
+    Path file = write("ab");
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    try (OutputStream out = new GZIPOutputStream(packed)) {
+      Files.copy(file, out);
+    }
+    assertRefused(file, packed.toByteArray(), "is packed with gzip; unpack it");
+    for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16)) {
+      assertRefused(file, "buy,Zürich,5\r\n".getBytes(charset), "is text, but");
+    }
   }
 
   @Test

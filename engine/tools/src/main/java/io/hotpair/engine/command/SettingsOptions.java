@@ -2,7 +2,9 @@ package io.hotpair.engine.command;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.config.SettingsException;
 import io.hotpair.engine.config.SystemSettings;
+import io.hotpair.engine.internal.text.Spelling;
 import io.hotpair.engine.kernel.model.NodeIds;
 import io.hotpair.engine.process.CommandException;
 import java.io.PrintWriter;
@@ -11,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -66,11 +69,35 @@ public final class SettingsOptions {
   public Settings given() {
     if (given == null) {
       given = read();
+      requireAuthentication(given);
       PrintWriter err = command.commandLine().getErr();
       given.warnings().forEach(warning -> err.println("hotpair: " + warning));
       err.flush();
     }
     return given;
+  }
+
+  /** Other misspelt system properties only get a warning. */
+  private static void requireAuthentication(Settings settings) {
+    List<String> unset =
+        Stream.of(
+                Setting.KEY_FILE,
+                Setting.CLIENT_KEYS,
+                Setting.GATEWAY_PASSWORDS,
+                Setting.GATEWAY_CLIENT_CA)
+            .filter(setting -> !settings.isGiven(setting))
+            .map(Setting::key)
+            .toList();
+    Spelling.misspeltProperties("hotpair.", unset::contains)
+        .forEach(
+            (typo, meant) -> {
+              throw new SettingsException(
+                  "there is no setting '"
+                      + typo
+                      + "', so that authentication would be off; set "
+                      + meant
+                      + " instead");
+            });
   }
 
   /** Returns whether {@code --system} was given. */

@@ -47,17 +47,25 @@ public final class FrameWriter implements AutoCloseable {
 
   private void changeSender(Sender from) throws IOException {
     if (!from.equals(sender)) {
-      sender = from;
-      out.writeInt(SenderList.MARKER);
-      for (String text : List.of(from.name(), from.clientKey())) {
-        out.writeByte(text.length());
-        out.writeBytes(text);
-      }
+      writeSender(from);
     }
   }
 
+  /** Names the sender of the following operations, even if it has not changed. */
+  public void writeSender(Sender from) throws IOException {
+    sender = from;
+    out.writeInt(SenderList.MARKER);
+    for (String text : List.of(from.name(), from.clientKey())) {
+      out.writeByte(text.length());
+      out.writeBytes(text);
+    }
+  }
+
+  /** Ends the last sender, so that the operations of an appended file do not inherit it. */
   @Override
   public void close() throws IOException {
-    out.close();
+    try (out) {
+      changeSender(Sender.ANONYMOUS);
+    }
   }
 }

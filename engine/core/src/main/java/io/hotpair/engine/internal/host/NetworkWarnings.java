@@ -4,6 +4,7 @@ import io.aeron.exceptions.StorageSpaceException;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.transport.channel.HostNameEvent;
+import io.hotpair.transport.driver.SharedMemoryDeletedEvent;
 import io.hotpair.transport.keys.KeyEvent;
 import io.hotpair.transport.memory.BufferNeed;
 import io.hotpair.transport.memory.ClientRoomEvent;
@@ -37,6 +38,8 @@ public final class NetworkWarnings {
       log.notices()
           .report(
               NoticeCode.valueOf(code), String.join(".", code, event.host()), event.getMessage());
+    } else if (warning instanceof SharedMemoryDeletedEvent) {
+      log.notices().report(NoticeCode.SHARED_MEMORY_DELETED, "memoryDeleted", warning.getMessage());
     } else if (warning instanceof HostNameEvent event) {
       note(NoticeCode.HOST_UNRESOLVED, "host." + event.host(), !event.isKnown(), event);
     }

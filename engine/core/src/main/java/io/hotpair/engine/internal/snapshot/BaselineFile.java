@@ -12,7 +12,7 @@ import java.nio.file.Path;
  * retention has deleted the snapshot.
  */
 public final class BaselineFile {
-  private static final String FILE_NAME = "BASELINE";
+  public static final String FILE_NAME = "BASELINE";
 
   private BaselineFile() {}
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.status.AtomicCounter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects a stalled disk by making a small periodic write on a dedicated thread. Without the probe,
@@ -34,6 +35,7 @@ public final class DiskProbe implements Agent {
   private final Notices notices;
   private final ByteBuffer written = ByteBuffer.allocate(Long.BYTES);
   private long nextNs = System.nanoTime();
+  private volatile @Nullable ProcessFile processFile;
 
   /**
    * Creates the probe. Raises a notice immediately if the directory is on a network file system.
@@ -50,6 +52,12 @@ public final class DiskProbe implements Agent {
     directories.forEach(each -> NetworkFileSystems.warn(each, notices));
   }
 
+  /** Also checks the process's files in shared memory, from now on. Returns this probe. */
+  public DiskProbe watch(ProcessFile file) {
+    processFile = file;
+    return this;
+  }
+
   @Override
   public int doWork() {
     long nowNs = System.nanoTime();
@@ -57,6 +65,10 @@ public final class DiskProbe implements Agent {
       return 0;
     }
     nextNs = nowNs + INTERVAL_NS;
+    ProcessFile shown = processFile;
+    if (shown != null) {
+      shown.check();
+    }
     for (int i = 0; i < directories.size() && !waitsSinceNs.isClosed(); i++) {
       probe(directories.get(i));
     }

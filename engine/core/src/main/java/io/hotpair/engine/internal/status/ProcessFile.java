@@ -1,12 +1,15 @@
 package io.hotpair.engine.internal.status;
 
+import io.aeron.CncFileDescriptor;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
+import io.hotpair.engine.events.QueuedOutput;
 import io.hotpair.engine.internal.text.Build;
 import io.hotpair.transport.driver.DriverDirectory;
+import java.io.File;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
@@ -38,7 +41,9 @@ public final class ProcessFile implements AutoCloseable {
   private static final String PREFIX = "hotpair.process-";
   private static final String SUFFIX = ".properties";
   private static final String NOTICE = "notice.";
+  private static final String DROPPED = "droppedLogLines";
   private static final String OWN_NOTICE = "statusFile";
+  private static final String DRIVER_NOTICE = "driverFiles";
   private static final Duration LEFT_BEHIND = Duration.ofDays(1);
 
   /**
@@ -49,9 +54,16 @@ public final class ProcessFile implements AutoCloseable {
 
   private final Path file;
   private final Properties properties;
+  private final Notices notices;
+  private final File own;
+  private final File counters;
+  private volatile long droppedLogLines;
   private boolean isClosed;
 
-  private ProcessFile(Path file, Properties properties) {
+  private ProcessFile(Path file, Properties properties, Notices notices) {
+    this.notices = notices;
+    own = file.toFile();
+    counters = new File(properties.getProperty("counters"), CncFileDescriptor.CNC_FILE);
     this.file = file;
     this.properties = properties;
   }
@@ -67,6 +79,7 @@ public final class ProcessFile implements AutoCloseable {
    * @param group the component that the counters belong to, or empty if the process serves only one
    * @param events the event log file
    * @param notices the current notices, by key
+   * @param droppedLogLines see {@link QueuedOutput}
    */
   public record Entry(
       String name,
@@ -78,7 +91,8 @@ public final class ProcessFile implements AutoCloseable {
       Path counters,
       String group,
       Path events,
-      SortedMap<String, String> notices) {}
+      SortedMap<String, String> notices,
+      long droppedLogLines) {}
 
   /**
    * Writes the file and keeps its notices up to date. A write failure does not stop the process.
@@ -108,10 +122,11 @@ public final class ProcessFile implements AutoCloseable {
     properties.setProperty("counters", Path.of(counters).toAbsolutePath().toString());
     properties.setProperty("events", log.file().toString());
     String id = pid + "-" + Integer.toHexString((name + directory).hashCode());
-    ProcessFile file = new ProcessFile(memory().resolve(PREFIX + id + SUFFIX), properties);
+    ProcessFile file =
+        new ProcessFile(memory().resolve(PREFIX + id + SUFFIX), properties, log.notices());
     removeLeftBehind(name, directory);
-    log.notices().listen((notice, isOver) -> file.publish(log.notices()));
-    if (!file.publish(log.notices())) {
+    log.notices().listen((notice, isOver) -> file.publish());
+    if (!file.publish()) {
       log.event("notShown", "file", file.path());
     }
     return file;
@@ -154,8 +169,32 @@ public final class ProcessFile implements AutoCloseable {
     }
   }
 
-  private boolean publish(Notices notices) {
-    boolean isWritten = update(notices);
+  /**
+   * Writes the file again if it is outdated or deleted, and reports a media driver whose files stay
+   * deleted. Call this periodically.
+   */
+  public void check() {
+    long dropped = QueuedOutput.droppedStandardLines();
+    if (!own.exists() || dropped != droppedLogLines) {
+      droppedLogLines = dropped;
+      publish();
+    }
+    if (counters.exists()) {
+      notices.clear(DRIVER_NOTICE);
+    } else {
+      notices.raise(
+          NoticeCode.SHARED_MEMORY_DELETED,
+          DRIVER_NOTICE,
+          "The media driver's file "
+              + counters
+              + " was deleted, and cannot be restored. New clients and restarted nodes may be unable"
+              + " to connect. Restart the driver and this process, on one host at a time.",
+          Notices.SETTLING_NS);
+    }
+  }
+
+  private boolean publish() {
+    boolean isWritten = update();
     if (isWritten) {
       notices.clear(OWN_NOTICE);
     } else {
@@ -165,15 +204,16 @@ public final class ProcessFile implements AutoCloseable {
           "The status file "
               + file
               + " cannot be written. The process keeps serving, but 'hotpair status' may"
-              + " miss it or its notices. Make that directory writable and free space in it.");
+              + " miss it or its notices. Make that directory writable, and free space and inodes in it.");
     }
     return isWritten;
   }
 
-  private synchronized boolean update(Notices notices) {
+  private synchronized boolean update() {
     if (isClosed) {
       return true;
     }
+    properties.setProperty(DROPPED, Long.toString(droppedLogLines));
     properties.keySet().removeIf(key -> key.toString().startsWith(NOTICE));
     notices.current().forEach(each -> properties.setProperty(NOTICE + each.key(), each.text()));
     // Write a temporary file and rename it, so that readers never see a partial file.
@@ -298,7 +338,8 @@ public final class ProcessFile implements AutoCloseable {
           Path.of(get("counters")),
           get("group"),
           Path.of(get("events")),
-          notices);
+          notices,
+          Long.parseLong(properties.getProperty(DROPPED, "0")));
     }
   }
 }

@@ -66,6 +66,11 @@ public final class NodeDirectory implements MembershipKeeper.Store {
         Timeline.ROOT);
   }
 
+  /** See {@link Membership#rewriteDeleted}. */
+  boolean rewriteDeleted() {
+    return membership.rewriteDeleted();
+  }
+
   /** Fsyncs the journal once a second. Call this on a background thread. */
   public void forceIfDue() {
     long nowNs = System.nanoTime();

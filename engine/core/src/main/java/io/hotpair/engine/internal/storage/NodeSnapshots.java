@@ -41,7 +41,7 @@ public final class NodeSnapshots implements AutoCloseable {
   private final SnapshotSettings settings;
   private final String cluster;
   private final CheckedServiceFactory factory;
-  private final SnapshotStore store;
+  final SnapshotStore store;
   private final SnapshotEvents events;
   private final Pacer pacer;
   private final FileSnapshotTransfers transfers;

@@ -29,7 +29,7 @@ public final class NodeStorage implements AutoCloseable {
   final StoragePlan plan;
   final StoragePort port;
 
-  private @Nullable SegmentedJournal outputLog;
+  private volatile @Nullable SegmentedJournal outputLog;
   private @Nullable RuntimeException missingOutputs;
   private @Nullable RuntimeException reported;
 
@@ -37,7 +37,7 @@ public final class NodeStorage implements AutoCloseable {
   NodeStorage(StoragePlan plan, StoragePort port) {
     this.plan = plan;
     this.port = port;
-    health = new StorageHealth(plan.log());
+    health = new StorageHealth(plan.log(), plan.directory());
     journal = port.openJournal();
     NodeSnapshots opened = null;
     try {
@@ -98,6 +98,12 @@ public final class NodeStorage implements AutoCloseable {
       outputLog = openOutputLog();
     }
     return outputLog;
+  }
+
+  /** Returns the journal, and the output log if there is one. Thread-safe. */
+  List<SegmentedJournal> logs() {
+    SegmentedJournal outputs = outputLog;
+    return outputs == null ? List.of(journal) : List.of(journal, outputs);
   }
 
   private SegmentedJournal openOutputLog() {

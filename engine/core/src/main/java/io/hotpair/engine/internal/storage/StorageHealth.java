@@ -4,7 +4,9 @@ import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.adapter.AdapterLog;
 import io.hotpair.engine.internal.counters.NodeCounters;
 import io.hotpair.engine.internal.status.ProcessState;
+import io.hotpair.journal.disk.Shortage;
 import io.hotpair.journal.writer.SegmentedJournal;
+import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -60,11 +62,13 @@ final class StorageHealth {
   }
 
   private final AdapterLog log;
+  private final Path directory;
   private final Set<Task> failing = ConcurrentHashMap.newKeySet();
   private final AtomicLong snapshotFailures = new AtomicLong();
   private volatile boolean isSnapshotFailing;
 
-  StorageHealth(AdapterLog log) {
+  StorageHealth(AdapterLog log, Path directory) {
+    this.directory = directory;
     this.log = log;
     // An earlier launch may have raised the notice in the same log.
     log.notices().clear(ProcessState.FAILED_PROOF_NOTICE);
@@ -93,6 +97,7 @@ final class StorageHealth {
             SNAPSHOT_NOTICE,
             "No snapshot could be taken: "
                 + why
+                + Shortage.explain(directory, why)
                 + ". The node keeps serving and retries. Its journal grows until a"
                 + " snapshot succeeds. Fix the cause, then run 'hotpair snapshot' on this host.");
   }
@@ -136,7 +141,11 @@ final class StorageHealth {
   void onFailed(Task task, String why) {
     if (failing.add(task)) {
       log.event("storageTaskFailed", "task", task.notice, "message", why);
-      log.notices().raise(task.code, task.notice, task.state + ": " + why + ". " + task.advice);
+      log.notices()
+          .raise(
+              task.code,
+              task.notice,
+              task.state + ": " + why + Shortage.explain(directory, why) + ". " + task.advice);
     }
   }
 

@@ -6,6 +6,7 @@ import io.hotpair.engine.kernel.node.membership.StoredRegister;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.disk.DurableFiles;
+import io.hotpair.journal.disk.HeldFile;
 import io.hotpair.transport.sbe.MessageHeaderDecoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import io.hotpair.transport.sbe.ViewEncoder;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
@@ -41,7 +43,11 @@ public final class StoredViewFile implements StoredRegister.Store {
   private static final int WITH_TIMELINE = ViewEncoder.TEMPLATE_ID + 1;
 
   private final Path file;
-  private final FileChannel channel;
+  private volatile FileChannel channel;
+
+  /** The channel of a deleted file. It stays open, because an fsync may still use it. */
+  private volatile FileChannel former;
+
   private final ExpandableArrayBuffer encoded = new ExpandableArrayBuffer(SLOT_LENGTH);
   private StoredView found = StoredView.NONE;
   private Member foundNewcomer;
@@ -188,8 +194,44 @@ public final class StoredViewFile implements StoredRegister.Store {
     return forced == written;
   }
 
+  /** Writes the file again if it was deleted, and returns whether it was. */
+  boolean rewriteDeleted() throws IOException {
+    if (!HeldFile.isDeleted(file.toFile())) {
+      return false;
+    }
+    Path draft = file.resolveSibling(DurableFiles.ASIDE_PREFIX + FILE_NAME);
+    Files.deleteIfExists(draft);
+    FileChannel copy =
+        FileChannel.open(
+            draft,
+            StandardOpenOption.CREATE_NEW,
+            StandardOpenOption.READ,
+            StandardOpenOption.WRITE);
+    try {
+      // The blocks are allocated first, so that a write of the node does not wait for that.
+      copy.write(ByteBuffer.allocate(2 * SLOT_LENGTH), 0);
+      copy.force(true);
+      CloseHelper.quietClose(former);
+      continueIn(copy);
+    } catch (IOException e) {
+      CloseHelper.quietClose(copy);
+      throw e;
+    }
+    copy.force(false);
+    DurableFiles.rename(draft, file);
+    return true;
+  }
+
+  private synchronized void continueIn(FileChannel copy) throws IOException {
+    ByteBuffer slots = ByteBuffer.allocate(2 * SLOT_LENGTH);
+    channel.read(slots, 0);
+    copy.write(slots.flip(), 0);
+    former = channel;
+    channel = copy;
+  }
+
   @Override
   public void close() {
-    CloseHelper.quietClose(channel);
+    CloseHelper.quietCloseAll(channel, former);
   }
 }

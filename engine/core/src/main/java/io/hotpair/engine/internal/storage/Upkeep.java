@@ -10,6 +10,7 @@ import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.journal.directory.DiskLayout;
+import io.hotpair.journal.disk.Shortage;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.journal.writer.SegmentedJournal;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Periodic maintenance that must run every 100 ms, even during a snapshot that takes minutes. It
@@ -27,6 +29,8 @@ import java.util.Map;
  */
 public final class Upkeep {
   private static final String NOTICE = "disk";
+  private static final String INODE_NOTICE = "inodes";
+  private static final long INODE_CHECK_NS = TimeUnit.SECONDS.toNanos(2);
 
   /** The disks of the journal and the output log, by a directory on each. */
   private final Map<Path, FileStore> disks = new LinkedHashMap<>();
@@ -41,6 +45,7 @@ public final class Upkeep {
   private final StorageHealth health;
   private volatile boolean isDiskLow;
   private volatile long freeBytes;
+  private long nextInodeCheckNs = System.nanoTime();
 
   public Upkeep(ReplicaSettings settings, NodeStorage files, Node node, EventLog log) {
     health = files.health;
@@ -75,6 +80,7 @@ public final class Upkeep {
 
   public int doWork() {
     checkDiskSpace();
+    checkInodes();
     // Only a committed version ends the possibility of a rollback.
     if (RulesFeature.OPERATIONS_ARE_BATCHED.isIn(node.replicated().rules())) {
       journal.allowBatches();
@@ -137,6 +143,25 @@ public final class Upkeep {
     } else {
       log.notices().clear(NOTICE);
     }
+  }
+
+  private void checkInodes() {
+    long nowNs = System.nanoTime();
+    if (nowNs - nextInodeCheckNs < 0) {
+      return;
+    }
+    nextInodeCheckNs = nowNs + INODE_CHECK_NS;
+    disks.keySet().stream()
+        .flatMap(disk -> Shortage.ofInodes(disk).stream())
+        .findFirst()
+        .ifPresentOrElse(
+            state ->
+                log.notices()
+                    .raise(
+                        NoticeCode.INODES_LOW,
+                        INODE_NOTICE,
+                        state + ". " + NoticeCode.INODES_LOW.impact()),
+            () -> log.notices().clear(INODE_NOTICE));
   }
 
   /**

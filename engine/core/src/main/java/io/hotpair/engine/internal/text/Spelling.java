@@ -3,7 +3,10 @@ package io.hotpair.engine.internal.text;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds the word that a mistyped one was meant to be. */
@@ -19,6 +22,22 @@ public final class Spelling {
         .filter(
             word -> edits(lower, word) <= limit || (lower.length() > 2 && word.startsWith(lower)))
         .min(Comparator.comparingInt(word -> edits(lower, word)));
+  }
+
+  /**
+   * Returns the system properties that would be known keys but for their prefix, case or
+   * separators, each with that key.
+   */
+  public static Map<String, String> misspeltProperties(String prefix, Predicate<String> isKnown) {
+    Map<String, String> meant = new TreeMap<>();
+    for (String key : System.getProperties().stringPropertyNames()) {
+      String[] parts = key.toLowerCase(Locale.ROOT).replaceAll("[-_]", ".").split("(?<=\\.)", 2);
+      boolean isNear = !key.startsWith(prefix) && parts.length == 2 && edits(parts[0], prefix) <= 2;
+      if (isNear && isKnown.test(prefix + parts[1])) {
+        meant.put(key, prefix + parts[1]);
+      }
+    }
+    return meant;
   }
 
   /** Counts inserted, deleted, replaced and swapped letters. */

@@ -11,6 +11,7 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.disk.LockFile;
+import io.hotpair.journal.disk.Shortage;
 import io.hotpair.transport.frame.ClusterId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -99,7 +100,8 @@ public final class FileRegister implements Register, AutoCloseable {
         RegisterFile.make(absolute, header, slot, finder);
       }
     } catch (IOException e) {
-      throw new RegisterException("cannot create the register " + absolute + ": " + e, e);
+      throw new RegisterException(
+          "cannot create the register " + absolute + ": " + e + Shortage.explain(absolute, e), e);
     }
   }
 
@@ -152,7 +154,8 @@ public final class FileRegister implements Register, AutoCloseable {
       return register;
     } catch (IOException e) {
       CloseHelper.quietClose(register);
-      throw new RegisterException("cannot open the register " + absolute + ": " + e, e);
+      throw new RegisterException(
+          "cannot open the register " + absolute + ": " + e + Shortage.explain(absolute, e), e);
     } catch (RuntimeException e) {
       CloseHelper.quietClose(register);
       throw e;
@@ -176,7 +179,8 @@ public final class FileRegister implements Register, AutoCloseable {
       return register;
     } catch (IOException e) {
       register.close();
-      throw new RegisterException("cannot create the register " + file + ": " + e, e);
+      throw new RegisterException(
+          "cannot create the register " + file + ": " + e + Shortage.explain(file, e), e);
     }
   }
 
@@ -342,7 +346,8 @@ public final class FileRegister implements Register, AutoCloseable {
       load();
       notes.belongTo(clusterId);
     } catch (IOException e) {
-      throw new RegisterException("cannot write the register " + file + ": " + e, e);
+      throw new RegisterException(
+          "cannot write the register " + file + ": " + e + Shortage.explain(file, e), e);
     }
     isBroken = false;
   }

@@ -106,14 +106,16 @@ public final class RunningWatchdog implements AutoCloseable {
               ? new AgentThread(agent, settings.idle().newStrategy(driver), errors)
               : process.start(agent, errors);
       Path directory = settings.directory();
+      ProcessFile shown =
+          ProcessFile.write(settings.all(), "watchdog", null, driver.directory(), group, log);
       return new RunningWatchdog(
           agent,
           driver,
-          ProcessFile.write(settings.all(), "watchdog", null, driver.directory(), group, log),
+          shown,
           turns,
           runIsolated(background(directory, agent, register, log), BACKGROUND_NS, log, errors),
           runIsolated(
-              new DiskProbe(directory, agent.diskWaitsSinceNs(), log.notices()),
+              new DiskProbe(directory, agent.diskWaitsSinceNs(), log.notices()).watch(shown),
               DiskProbe.IDLE_NS,
               log,
               errors),

@@ -31,6 +31,7 @@ import io.hotpair.engine.internal.status.DiskProbe;
 import io.hotpair.engine.internal.status.HeapProbe;
 import io.hotpair.engine.internal.status.ProcessFile;
 import io.hotpair.engine.internal.status.ServiceBuild;
+import io.hotpair.engine.internal.storage.DeletedFiles;
 import io.hotpair.engine.internal.storage.LocalStorage;
 import io.hotpair.engine.internal.storage.NodeDirectory;
 import io.hotpair.engine.internal.storage.NodeOutputs;
@@ -99,7 +100,9 @@ public final class ReplicaWiring {
   private final LinkHolds holds;
   private final NodeSetup.OutputPorts outputPorts;
   private final Node node;
+  private StoredViewFile viewFile;
   private StallMonitor stalls;
+  private DiskProbe probe;
 
   /**
    * Opens the storage and the media driver, and creates the node. The service is then started, but
@@ -227,9 +230,12 @@ public final class ReplicaWiring {
   }
 
   private StoredRegister openRegister() {
-    StoredViewFile file = opened(StoredViewFile.open(settings.directory));
+    viewFile = opened(StoredViewFile.open(settings.directory));
     return new StoredRegister(
-        new FollowedRegister(directory.registerId()), file, file.found(), file.foundNewcomer());
+        new FollowedRegister(directory.registerId()),
+        viewFile,
+        viewFile.found(),
+        viewFile.foundNewcomer());
   }
 
   /**
@@ -268,7 +274,7 @@ public final class ReplicaWiring {
       threads.startLivenessConnections(cluster, node.sharedRole());
     }
     startStorageTasks(threads, outputs, keeper, upkeep);
-    Agent probe = new DiskProbe(settings.directory, counters.diskWaitsSinceNs(), log.notices());
+    probe = new DiskProbe(settings.directory, counters.diskWaitsSinceNs(), log.notices());
     threads.startIsolated(probe, DiskProbe.IDLE_NS);
     return threads;
   }
@@ -277,7 +283,8 @@ public final class ReplicaWiring {
   public void showToTools() {
     ServiceBuild service =
         ServiceBuild.of(plan.application().service().getClass(), node.applicable().service());
-    opened(ProcessFile.write(settings.all, name(), service, driver.directory(), group(), log));
+    probe.watch(
+        opened(ProcessFile.write(settings.all, name(), service, driver.directory(), group(), log)));
   }
 
   private NodeAdapters newAdapters(
@@ -346,6 +353,8 @@ public final class ReplicaWiring {
     threads.repeat("hotpair-snapshots", snapshots::doWork, ReplicaThreads.BACKGROUND_IDLE_NS);
     threads.startIsolated(outputs, ReplicaThreads.BACKGROUND_IDLE_NS);
     threads.startJournalTasks(journal);
+    threads.startIsolated(
+        new DeletedFiles(files, directory, viewFile), ReplicaThreads.UPKEEP_IDLE_NS);
   }
 
   /** Opens the file that publishes latencies. If that fails, the node serves without the file. */

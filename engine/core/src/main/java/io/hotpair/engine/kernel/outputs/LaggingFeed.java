@@ -20,6 +20,9 @@ final class LaggingFeed {
    */
   private static final int MAX_SKIPPED = 64 * OutputStreams.MARK_INTERVAL;
 
+  /** A step back costs as much as reading this many outputs, because the log's index is sparse. */
+  private static final int READS_PER_SEEK = 128;
+
   /** The {@link PackSlab} is likely to have this many of the latest outputs. */
   static final int NEAR_END = 512;
 
@@ -241,7 +244,12 @@ final class LaggingFeed {
         return State.SEARCHING;
       }
       boolean isMarkBehind = OutputSearch.mayJump(output, feed.next(), log);
-      if (isMarkBehind || few.size() == MAX_FEW) {
+      long from = Math.max(output.mark(), log.first());
+      boolean isScanCheaper =
+          !isMarkBehind
+              && output.previous() >= from
+              && output.position() - from <= READS_PER_SEEK * (output.number() - feed.next() - 1);
+      if (isMarkBehind || isScanCheaper || few.size() == MAX_FEW) {
         few.clear();
         few.addLong(0); // marks the list as incomplete
       } else {
@@ -252,7 +260,11 @@ final class LaggingFeed {
         feed.stopAtGap(output.number(), output.previousEpoch());
         return State.ENDED;
       }
-      read(back);
+      if (isScanCheaper) {
+        scanToWanted(from);
+      } else {
+        read(back);
+      }
     }
     if (feed.epoch() != 0 && output.previousEpoch() != feed.epoch()) {
       refuseBeforeOutput();
@@ -266,6 +278,17 @@ final class LaggingFeed {
       cursor.seek(wanted);
     }
     return State.SENDING;
+  }
+
+  /** Reads forward to the wanted output, or to the stream's first output if that is later. */
+  private void scanToWanted(long from) {
+    read(from);
+    while (output.stream() != feed.streamId() || output.number() < feed.next()) {
+      if (!cursor.next()) {
+        throw new JournalException("the outputs after " + from + " were just truncated");
+      }
+      output = cursor.output(spare);
+    }
   }
 
   /** Refuses a subscriber whose last output has a different epoch in this node's log. */

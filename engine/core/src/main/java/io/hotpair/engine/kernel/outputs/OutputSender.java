@@ -43,6 +43,9 @@ public final class OutputSender {
    */
   static final int MAX_PER_CYCLE = 4096;
 
+  /** Bounds the walk through the packs, which many returning subscribers take in one duty cycle. */
+  private static final int MAX_FROM_PACKS = 4096;
+
   /** What the sender needs to know about the answers that this node sends. */
   public interface Clients {
     /** The state of a node that sends no answers. */
@@ -309,13 +312,31 @@ public final class OutputSender {
   }
 
   /**
-   * Starts serving a subscriber by handing its feed to the background thread. That thread checks
-   * the subscriber's history against the output log.
+   * Starts serving a subscriber. Unless the packs show that it continues this node's history, the
+   * background thread checks that against the output log, which costs milliseconds.
    */
   private void begin(Subscriber subscriber) {
-    if (!subscriber.isLagging() && !subscriber.feed.isStopped()) {
+    if (subscriber.isLagging() || subscriber.feed.isStopped()) {
+      return;
+    }
+    if (continuesPacks(subscriber)) {
+      queue.resume(subscriber);
+    } else {
       handOver(subscriber);
     }
+  }
+
+  private boolean continuesPacks(Subscriber subscriber) {
+    Feed feed = subscriber.feed;
+    long due = streams.lastNumber(feed.streamId()) - (feed.next() - 1);
+    if (due <= 0) {
+      return !subscriber.ahead.isDiverged(feed, streams);
+    }
+    long pack =
+        due > MAX_FROM_PACKS ? PackSlab.NONE : subscriber.packs.find(feed.next(), PackSlab.NONE);
+    subscriber.pack = pack;
+    return pack != PackSlab.NONE
+        && (feed.epoch() == 0 || queue.slab.epochBefore(feed.next(), pack, reader) == feed.epoch());
   }
 
   private String streamNameOf(long followerId) {

@@ -1,5 +1,7 @@
 package io.hotpair.engine.kernel.outputs;
 
+import io.hotpair.journal.record.OutputPackReader;
+import io.hotpair.journal.record.PackLayout;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -95,6 +97,19 @@ final class PackSlab {
 
   long lastEpoch(long address) {
     return bytes.getLong(indexOf(address) + LAST_EPOCH);
+  }
+
+  /** Returns the epoch of the output before one that is in a pack, or 0 if that is unknown. */
+  long epochBefore(long number, long address, OutputPackReader reader) {
+    if (PackLayout.isPack(bytes, offset(address), length(address))) {
+      reader.load(bytes, offset(address), length(address));
+      while (reader.next()) {
+        if (reader.output().number() == number) {
+          return reader.output().previousEpoch();
+        }
+      }
+    }
+    return 0;
   }
 
   DirectBuffer buffer() {

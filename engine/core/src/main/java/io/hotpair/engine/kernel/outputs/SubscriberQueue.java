@@ -39,6 +39,16 @@ final class SubscriberQueue {
     }
   }
 
+  /** Gives a turn to a subscriber that is new, or has moved to another position. */
+  void resume(Subscriber subscriber) {
+    if (subscriber.state == State.CAUGHT_UP) {
+      subscriber.packs.caughtUp.remove(subscriber);
+      move(subscriber, State.SENDING);
+    } else {
+      sending.add(subscriber);
+    }
+  }
+
   /** Packs an output for its stream's subscribers, and wakes them. */
   void onOutput(OutputRecord output) {
     StreamPacks packs = byStream.get(output.stream());

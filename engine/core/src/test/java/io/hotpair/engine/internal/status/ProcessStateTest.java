@@ -29,7 +29,8 @@ class ProcessStateTest {
         directory,
         "",
         directory,
-        new TreeMap<>());
+        new TreeMap<>(),
+        0);
   }
 
   private ProcessState state(String name) {

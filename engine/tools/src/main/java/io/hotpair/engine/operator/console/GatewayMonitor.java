@@ -2,6 +2,7 @@ package io.hotpair.engine.operator.console;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.events.QueuedOutput;
 import io.hotpair.engine.internal.counters.WaitTimes;
 import io.hotpair.engine.internal.text.Build;
 import io.hotpair.engine.report.Json;
@@ -89,6 +90,10 @@ public final class GatewayMonitor {
     Labels labels = Labels.of("cluster", cluster);
     Metrics metrics = new Metrics();
     metrics.add(Build.CURRENT, labels.add("process", "gateway"));
+    metrics.add(
+        Metric.LOG_DROPPED,
+        labels.add("process", "gateway"),
+        (double) QueuedOutput.droppedStandardLines());
     metrics.add(Metric.GATEWAY_READY, labels, gateway.whyNotReady() == null ? 1 : 0);
     metrics.add(Metric.GATEWAY_CONNECTIONS, labels, status.clients().size());
     long waiting = status.clients().stream().filter(client -> client.problem() != null).count();

@@ -67,6 +67,7 @@ final class HostMetrics {
       return;
     }
     metrics.add(process.build(), of);
+    metrics.add(Metric.LOG_DROPPED, of, (double) process.droppedLogLines());
     seconds(Metric.PROCESS_SILENT, of, state.own(), CounterName.SILENT_NS);
     metrics.add(Metric.DISK_WAIT, of, state.diskWaitNs() / NS_PER_S);
     if (state.isNode()) {

@@ -40,6 +40,10 @@ public enum Metric {
       Type.GAUGE,
       "hotpair_process_silent_seconds",
       "Time since the process last completed a duty cycle."),
+  LOG_DROPPED(
+      Type.COUNTER,
+      "hotpair_log_dropped_lines",
+      "Lines of standard output and standard error that were dropped, because their reader was too slow."),
   DISK_WAIT(
       Type.GAUGE,
       "hotpair_disk_wait_seconds",

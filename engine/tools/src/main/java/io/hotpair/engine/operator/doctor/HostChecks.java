@@ -10,6 +10,7 @@ import io.hotpair.engine.internal.status.NetworkFileSystems;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.PeerTimeouts;
 import io.hotpair.journal.directory.DiskLayout;
+import io.hotpair.journal.disk.Shortage;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.channel.DriverSettings;
@@ -151,6 +152,10 @@ record HostChecks(Setup setup, Kernel kernel) {
       return Finding.fail(
           check, directory + " is not a writable directory. Set hotpair.aeron.dir.");
     }
+    Optional<String> inodes = Shortage.ofInodes(directory);
+    if (inodes.isPresent()) {
+      return Finding.fail(check, inodes.get() + ".");
+    }
     BufferNeed need =
         switch (setup.role()) {
           case REPLICA -> BufferNeed.ofNode(setup.topology());
@@ -209,6 +214,10 @@ record HostChecks(Setup setup, Kernel kernel) {
       return Finding.fail(check, remote.get());
     }
     String text = freeSpace(disk) + " Its file system is " + type + ".";
+    Optional<String> inodes = Shortage.ofInodes(disk);
+    if (inodes.isPresent()) {
+      return Finding.fail(check, text + " " + inodes.get() + ".");
+    }
     long needed =
         Math.max(
             setup.settings().getLong(Setting.DISK_LOW_BYTES),
@@ -247,8 +256,9 @@ record HostChecks(Setup setup, Kernel kernel) {
         times[i] = System.nanoTime() - startNs;
       }
     } catch (IOException e) {
-      return Finding.fail(
-          "fsync", "Writing failed: " + e + ". Make hotpair.dir a writable directory.");
+      String shortage = Shortage.explain(disk, e);
+      String remedy = shortage.isEmpty() ? ". Make hotpair.dir a writable directory" : shortage;
+      return Finding.fail("fsync", "Writing failed: " + e + remedy + ".");
     }
     Arrays.sort(times);
     return fsync(setup.settings(), setup.hosts().hasNode(setup.address()), times[FSYNCS / 2]);

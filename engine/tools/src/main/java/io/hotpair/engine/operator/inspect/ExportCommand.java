@@ -88,6 +88,10 @@ final class ExportCommand extends RecordTool {
 
   private long exportOperations(JournalScan scan, Senders senders) throws IOException {
     try (FrameWriter out = new FrameWriter(create())) {
+      if (hasSenders) {
+        // The file may be appended to one that ends with another sender.
+        out.writeSender(io.hotpair.engine.service.Sender.ANONYMOUS);
+      }
       long count = forEach(scan, senders, record -> writeOperation(record, senders.current(), out));
       if (withoutSender > 0) {
         err()

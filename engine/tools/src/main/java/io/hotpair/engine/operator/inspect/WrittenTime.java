@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Parses a point in time as psql, git, {@code date} and people write it.
+ * Parses a point in time as FIX, psql, git, {@code date} and people write it.
  *
  * <p>A restore to the wrong hour loses operations, and is repeated on several hosts. So the result
  * never depends on this host's clock, zone or locale, and a text with two meanings is refused.
@@ -33,7 +33,21 @@ final class WrittenTime {
 
   private static final Pattern DATE_LIKE_NUMBER =
       Pattern.compile("20\\d\\d(0[1-9]|1[0-2])[0-3]\\d[0-2]\\d");
-  private static final Pattern COMPACT = Pattern.compile("^(\\d{8}T\\d\\d)(\\d\\d)(\\d\\d)");
+  private static final Pattern COMPACT = Pattern.compile("^(\\d{8})[T-](\\d\\d)(\\d\\d)(\\d\\d)");
+
+  /** FIX's UTCTimestamp, perhaps with its tag, and the zone of a TZTimestamp. */
+  private static final Pattern FIX =
+      Pattern.compile(
+          "(?:\\d{2,5}=)?(?<date>\\d{8})-(?<time>\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d+)?)?) ?(?<zone>.*)");
+
+  /** Java's ZonedDateTime, JavaScript and Go name the zone again after the offset. */
+  private static final Pattern ZONE_AFTER_OFFSET =
+      Pattern.compile(
+          "(?<offset>:\\d\\d(?:[.,]\\d+)? ?(?:Z|(?:GMT)?[+-]\\d\\d:?\\d\\d))(?:\\[[\\w/+-]+]| \\([\\p{L} ]+\\)| [A-Z]{3,5})$");
+
+  private static final Pattern TIME_OF_DAY =
+      Pattern.compile("\\d\\d?:\\d\\d(:\\d\\d([.,]\\d+)?)?(?i: ?(Z|UTC|[+-][\\d:]+))?");
+
   private static final Pattern RELATIVE =
       Pattern.compile("(?i)\\b(ago|now|today|yesterday|tomorrow)\\b");
 
@@ -73,15 +87,31 @@ final class WrittenTime {
    * @throws DateTimeException with the cause and the remedy, in words that follow the quoted text
    */
   static long parse(String written) {
-    String text = written.replaceAll("[\\p{Z}\\s]+", " ").replace('\u2212', '-').strip();
+    String text =
+        written
+            .replaceAll("[\\p{Z}\\s]+", " ")
+            .replace('\u2212', '-')
+            .strip()
+            .replaceFirst("^\"(.*)\",?$", "$1");
     Matcher number = NUMBER.matcher(text);
     try {
       return number.matches()
           ? unixNs(number)
-          : ChronoUnit.NANOS.between(Instant.EPOCH, instant(text));
+          : ChronoUnit.NANOS.between(Instant.EPOCH, instant(withPlainZone(text)));
     } catch (ArithmeticException e) {
       throw new DateTimeException("is out of range. Give a time between 1678 and 2261", e);
     }
+  }
+
+  /** Also drops the digits beyond nanoseconds, which FIX allows. */
+  private static String withPlainZone(String text) {
+    Matcher fix = FIX.matcher(text);
+    String zoned =
+        fix.matches()
+            ? fix.replaceFirst(
+                "${date} ${time} " + (fix.group("zone").isEmpty() ? "UTC" : "${zone}"))
+            : ZONE_AFTER_OFFSET.matcher(text).replaceFirst("${offset}");
+    return zoned.replaceFirst("(:\\d\\d[.,]\\d{9})\\d+", "$1");
   }
 
   /** From 2001 to 2286, the number of digits identifies the unit. */
@@ -97,7 +127,9 @@ final class WrittenTime {
     if (!List.of(10, 13, 16).contains(whole.length())
         || DATE_LIKE_NUMBER.matcher(whole).matches()) {
       throw new DateTimeException(
-          "is a number with no clear unit. " + EXAMPLE + ", or as @SECONDS since 1970");
+          "is a number with no clear unit, or counts from midnight, as in ITCH. "
+              + EXAMPLE
+              + ", or as @SECONDS since 1970");
     }
     return value.movePointRight(19 - whole.length()).toBigInteger().longValueExact();
   }
@@ -108,7 +140,10 @@ final class WrittenTime {
           "is not a time that stays the same for the next command. Convert it with 'date -Ins -d"
               + " TEXT'");
     }
-    Matcher clock = CLOCK.matcher(COMPACT.matcher(text).replaceFirst("$1:$2:$3"));
+    if (TIME_OF_DAY.matcher(text).matches()) {
+      throw new DateTimeException("is missing the date. " + EXAMPLE);
+    }
+    Matcher clock = CLOCK.matcher(COMPACT.matcher(text).replaceFirst("$1T$2:$3:$4"));
     if (!clock.find()) {
       throw new DateTimeException(
           "is missing the time of day and the time zone. For midnight in UTC, write '"

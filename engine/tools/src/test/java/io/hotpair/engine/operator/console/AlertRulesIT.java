@@ -188,6 +188,60 @@ class AlertRulesIT {
     assertEquals(expected, firingAfter(6));
   }
 
+  @Test
+  void shouldAlertForTroublesOfTheHost() throws Exception {
+    expect(running("free").withUnsynchronizedClock(), List.of("ClockUnsynchronized"));
+    expect(running("deaf").withDroppedLogLines(), List.of("LogLinesDropped"));
+    Map.of(
+            NoticeCode.CLOCK_SKEW, "ClocksDiffer",
+            NoticeCode.FILES_DELETED, "FilesDeleted",
+            NoticeCode.SHARED_MEMORY_DELETED, "FilesDeleted",
+            NoticeCode.FILES_MISSING, "FilesMissing",
+            NoticeCode.INODES_LOW, "InodesLow")
+        .forEach(
+            (code, alert) -> expect(running(code.name()).withNoticeOnNodes(code), List.of(alert)));
+    assertEquals(expected, firingAfter(17));
+  }
+
+  @Test
+  void shouldPageForADeadClusterEvenIfAJobRenamesItsLabel() throws Exception {
+    clusters.add(running("alive").withTargetLabel());
+    clusters.add(
+        new ScrapedCluster("dead", ONE_WATCHDOG, Fault.KILLED, Set.of("n0", "n1"))
+            .withTargetLabel());
+    assertEquals(Set.of("prod NobodyServes", "null LabelsRenamed"), firingAfter(8));
+  }
+
+  @Test
+  void shouldShowRatesAtPrometheusDefaultScrapeInterval() throws Exception {
+    String dashboard = Files.readString(RULES.resolveSibling("grafana.json"));
+    List<String> queries =
+        Pattern.compile("\"expr\": \"(.*rate\\(.*)\",")
+            .matcher(dashboard)
+            .results()
+            .map(found -> found.group(1).replace("\\\"", "\"").replace("$cluster", "c"))
+            .toList();
+    assertEquals(6, queries.size());
+    StringBuilder test = new StringBuilder("tests:\n- interval: 1m\n  input_series:\n");
+    for (String name : List.of("operation", "stage", "gateway_round_trip")) {
+      for (String series : List.of("count{", "bucket{le=\"1\",", "bucket{le=\"+Inf\",")) {
+        test.append(
+            "  - {series: 'hotpair_"
+                + name
+                + "_seconds_"
+                + series
+                + "cluster=\"c\"}', values: '0+60x9'}\n");
+      }
+    }
+    test.append("  promql_expr_test:\n");
+    for (String query : queries) {
+      test.append(
+          "  - {expr: 'count((" + query + ") > 0)', eval_time: 330s, exp_samples: [{value: 1}]}\n");
+    }
+    Program.of("promtool", "test", "rules", Files.writeString(directory.resolve("rates.yml"), test))
+        .expect(0);
+  }
+
   private static ScrapedCluster running(String name) {
     return new ScrapedCluster(name, TWO_WATCHDOGS, Fault.KILLED, Set.of());
   }

@@ -26,7 +26,7 @@ class NoticeMetricTest {
     Path path = Path.of("node");
     ProcessFile.Entry process =
         new ProcessFile.Entry(
-            "node-0", 1, Build.CURRENT, null, true, path, path, "", path, notices);
+            "node-0", 1, Build.CURRENT, null, true, path, path, "", path, notices, 0);
     ShownProcess shown =
         new ShownProcess("node-0", ProcessState.of(process, Map.of(), 0), Settings.defaults());
 

@@ -33,15 +33,15 @@ class PrometheusIT {
     Files.writeString(directory.resolve("alerts.yml"), rules);
     Files.writeString(
         directory.resolve("prometheus.yml"),
-        """
-        global: {scrape_interval: 1s, evaluation_interval: 1s}
-        rule_files: [alerts.yml]
-        scrape_configs:
-          - job_name: hotpair
-            static_configs: [{targets: ["%s", "%s", "%s"]}]
-        """
-            .formatted(
-                system.address(ShownSystem.WATCHDOG), system.address("a"), system.address("b")));
+        Files.readString(MONITORING.resolve("prometheus.yml"))
+            .replace("interval: 5s", "interval: 1s")
+            .replaceFirst(
+                "targets: .*",
+                "targets: ['%s', '%s', '%s']\n        labels: {cluster: prod, node: worker}"
+                    .formatted(
+                        system.address(ShownSystem.WATCHDOG),
+                        system.address("a"),
+                        system.address("b"))));
     system.view(
         "prometheus",
         "--config.file=" + directory.resolve("prometheus.yml"),
@@ -91,7 +91,8 @@ class PrometheusIT {
     for (String host : List.of(ShownSystem.WATCHDOG, "a", "b")) {
       system.kill(host);
     }
-    awaitAnswer("query=ALERTS{alertstate=\"firing\"}", "HotpairNobodyServes", true);
+    awaitAnswer(
+        "query=ALERTS{alertstate=\"firing\",cluster!=\"prod\"}", "HotpairNobodyServes", true);
   }
 
   /** Returns the dashboard's queries, rewritten to match any cluster. */
@@ -102,7 +103,8 @@ class PrometheusIT {
             .matcher(json)
             .results()
             .map(found -> found.group(1).replace("\\\"", "\"").replace("=\"$cluster\"", "=~\".+\""))
-            .filter(query -> !query.startsWith("hotpair_link_")) // this system has no link
+            // This system has no link and no gateway, and a sandbox may hide the kernel's clock.
+            .filter(query -> !query.matches(".*hotpair_(link|gateway|clock_synchronized).*"))
             .toList();
     assertTrue(queries.size() > 10, () -> "too few: " + queries);
     return queries;

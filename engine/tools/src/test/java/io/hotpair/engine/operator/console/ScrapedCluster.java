@@ -55,6 +55,9 @@ final class ScrapedCluster {
   private final Map<String, StorageStatus> storage = new HashMap<>();
   private final Map<String, Double> gateway = new HashMap<>();
   private final SortedMap<String, String> notices = new TreeMap<>();
+  private long droppedLogLines;
+  private boolean hasTargetLabel;
+  private boolean isClockFree;
   private final long[] waits = new long[BUCKETS];
 
   ScrapedCluster(String name, List<String> hosts, Fault fault, Set<String> hit) {
@@ -93,6 +96,22 @@ final class ScrapedCluster {
     LastBackup last = new LastBackup(Instant.EPOCH, 1, "");
     StorageStatus.BackupAge backup = new StorageStatus.BackupAge(last, age.toSeconds());
     storage.put(host, new StorageStatus(0, 0, 0, 0, 0, 0, 0, "", 0, Optional.of(backup)));
+    return this;
+  }
+
+  ScrapedCluster withDroppedLogLines() {
+    droppedLogLines = 7;
+    return this;
+  }
+
+  ScrapedCluster withUnsynchronizedClock() {
+    isClockFree = true;
+    return this;
+  }
+
+  /** Has a job without honor_labels scrape targets that have the label cluster=prod. */
+  ScrapedCluster withTargetLabel() {
+    hasTargetLabel = true;
     return this;
   }
 
@@ -145,7 +164,11 @@ final class ScrapedCluster {
     for (String host : hosts) {
       String instance = "{instance=\"" + name + "-" + host + "\",";
       samples.put("up" + instance + "job=\"hotpair\"}", hasConsole(host) ? 1.0 : 0.0);
-      addSamples(hasConsole(host) ? metrics(host) : "", instance, samples);
+      String page = hasConsole(host) ? metrics(host) : "";
+      addSamples(
+          hasTargetLabel ? page.replace("cluster=", "cluster=\"prod\",exported_cluster=") : page,
+          instance,
+          samples);
     }
     return samples;
   }
@@ -166,7 +189,9 @@ final class ScrapedCluster {
       settings = settings.with(Setting.WATCHDOGS, "127.0.0.1:20450,127.0.0.1:20451");
     }
     HostMetrics metrics = new HostMetrics();
-    metrics.add(new ShownPair("", settings, List.of(), ""));
+    ShownPair pair = new ShownPair("", settings, List.of(), "");
+    metrics.add(pair);
+    metrics.add(new KernelClock(!isClockFree, 1, 1), pair);
     if (runs(host) || fault != Fault.STOPPED) {
       metrics.add(
           new ShownProcess(host, state(host), settings),
@@ -203,7 +228,8 @@ final class ScrapedCluster {
             path,
             "",
             path,
-            isNode ? notices : new TreeMap<>()),
+            isNode ? notices : new TreeMap<>(),
+            droppedLogLines),
         counters,
         NOW_NS);
   }

@@ -1,0 +1,118 @@
+package io.hotpair.engine.internal.storage;
+
+import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.internal.adapter.AdapterLog;
+import io.hotpair.journal.disk.Shortage;
+import io.hotpair.journal.writer.SegmentedJournal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.Agent;
+
+/**
+ * Writes a running node's files again if something deletes them. The node needs no peer for that,
+ * so it also works for the only copy, and if a cleaner strikes on all hosts at once.
+ */
+public final class DeletedFiles implements Agent {
+  private static final String NOTICE = "filesDeleted";
+  private static final String FAILURE_NOTICE = "filesMissing";
+
+  /** A deletion that is still in progress can make an attempt fail. */
+  private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(2);
+
+  /** A failed attempt may have copied gigabytes. */
+  private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+
+  private final NodeStorage files;
+  private final NodeDirectory membership;
+  private final StoredViewFile view;
+  private final HeldSnapshots snapshots;
+  private final AdapterLog log;
+  private final Path directory;
+  private boolean isFailing;
+  private long retryNs = System.nanoTime();
+
+  public DeletedFiles(NodeStorage files, NodeDirectory membership, StoredViewFile view) {
+    this.files = files;
+    this.membership = membership;
+    this.view = view;
+    snapshots = new HeldSnapshots(files.snapshots().store);
+    log = files.plan.log();
+    directory = files.plan.directory();
+  }
+
+  @Override
+  public int doWork() {
+    if (System.nanoTime() - retryNs < 0) {
+      return 0;
+    }
+    try {
+      rewrite();
+      isFailing = false;
+      Path lost = null;
+      for (SegmentedJournal each : files.logs()) {
+        lost = lost == null ? each.lostSegment() : lost;
+      }
+      if (lost == null) {
+        log.notices().clear(FAILURE_NOTICE);
+      } else {
+        raiseMissing("it no longer has the segment " + lost);
+      }
+    } catch (IOException | RuntimeException e) {
+      if (!Thread.currentThread().isInterrupted()) { // An interrupt means shutdown.
+        raiseMissing(e.getMessage() + Shortage.explain(directory, e));
+        retryNs = System.nanoTime() + (isFailing ? RETRY_NS : 0);
+        isFailing = true;
+      }
+    }
+    return 0;
+  }
+
+  /** The records come first. The other files would vouch for a journal that is not there. */
+  private void rewrite() throws IOException {
+    for (SegmentedJournal each : files.logs()) {
+      onChecked(each.rewriteDeleted());
+    }
+    onChecked(snapshots.rewriteDeleted());
+    onChecked(view.rewriteDeleted());
+    onChecked(membership.rewriteDeleted());
+  }
+
+  private void onChecked(boolean wasDeleted) {
+    if (wasDeleted) {
+      log.notices()
+          .report(
+              NoticeCode.FILES_DELETED,
+              NOTICE,
+              "Files in "
+                  + directory
+                  + " were deleted. The node writes them again, and keeps serving. Find and stop"
+                  + " what deletes them.");
+    }
+  }
+
+  private void raiseMissing(String why) {
+    log.notices()
+        .raise(
+            NoticeCode.FILES_MISSING,
+            FAILURE_NOTICE,
+            "Files in "
+                + directory
+                + " were deleted, and the node cannot write them again: "
+                + why
+                + ". If it stops while no other node is hot, committed operations can be LOST. Fix"
+                + " the cause. Or, while the other node is hot, restart this node with an empty"
+                + " hotpair.dir.",
+            GRACE_NS);
+  }
+
+  @Override
+  public void onClose() {
+    snapshots.close();
+  }
+
+  @Override
+  public String roleName() {
+    return "hotpair-files";
+  }
+}

@@ -1,0 +1,138 @@
+package io.hotpair.journal.writer;
+
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.segment.SegmentId;
+import io.hotpair.journal.segment.SegmentMap;
+import io.hotpair.journal.segment.SegmentQueues;
+import io.hotpair.journal.segment.SegmentStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import org.agrona.CloseHelper;
+
+/**
+ * Notices if something deletes the segments of an open journal, and writes the newest ones again.
+ * Those cover the records since a snapshot. Use it on one background thread.
+ */
+final class HeldSegments implements AutoCloseable {
+  /** Each takes four file descriptors, and a journal that is kept has thousands of segments. */
+  static final int MAX_HELD = 32;
+
+  private static final int CHECKS_PER_FULL_CHECK = 50;
+
+  private final SegmentStore store;
+  private final WritableSegments segments;
+  private final RollPlan rollPlan;
+  private final LongSupplier lastSequence;
+
+  /** Newest first. A segment that returned before its successor could undo a truncation. */
+  private final List<HeldSegment> held = new ArrayList<>();
+
+  private SegmentMap followed;
+  private SegmentId lost;
+  private int checks;
+
+  HeldSegments(
+      SegmentStore store, WritableSegments segments, RollPlan rollPlan, LongSupplier lastSequence) {
+    this.store = store;
+    this.segments = segments;
+    this.rollPlan = rollPlan;
+    this.lastSequence = lastSequence;
+  }
+
+  /** Writes deleted files again, and returns whether there were any. */
+  boolean rewriteDeleted() throws IOException {
+    SegmentMap map = segments.map();
+    if (map != followed || ++checks % CHECKS_PER_FULL_CHECK == 0) {
+      follow(map);
+    }
+    boolean isAnyDeleted = false;
+    for (int i = 0; i < held.size(); i++) {
+      HeldSegment segment = held.get(i);
+      if (segment.lacksFile() || segment.isDetached()) {
+        isAnyDeleted |= rewrite(segment);
+      }
+    }
+    return isAnyDeleted;
+  }
+
+  /** The journal removes a segment from its map first, and then deletes it under this lock. */
+  private boolean rewrite(HeldSegment segment) throws IOException {
+    segments.removalLock().lock();
+    try {
+      SegmentMap map = segments.map();
+      if (!map.effective().contains(segment.id)) {
+        return false;
+      }
+      boolean isDeleted = segment.lacksFile();
+      boolean isActive = segment.id.equals(map.last());
+      if (isActive) {
+        // A mapped file cannot be replaced, so the next record must begin a new segment.
+        segment.createParent();
+        rollPlan.demand();
+      }
+      segment.rewrite(lastSequence.getAsLong(), isActive);
+      return isDeleted;
+    } finally {
+      segments.removalLock().unlock();
+    }
+  }
+
+  private void follow(SegmentMap map) {
+    followed = map;
+    List<SegmentId> all = new ArrayList<>(map.effective());
+    Collections.reverse(all);
+    Map<SegmentId, HeldSegment> former = new HashMap<>();
+    held.forEach(segment -> former.put(segment.id, segment));
+    held.clear();
+    lost = null;
+    for (int i = 0; i < all.size(); i++) {
+      SegmentId id = all.get(i);
+      HeldSegment segment = i < MAX_HELD ? former.remove(id) : null;
+      segment = segment == null && i < MAX_HELD ? hold(id) : segment;
+      if (segment != null) {
+        held.add(segment);
+      } else if (lost == null && isDeleted(id) && segments.map().effective().contains(id)) {
+        lost = id;
+      }
+    }
+    CloseHelper.quietCloseAll(former.values());
+  }
+
+  private HeldSegment hold(SegmentId id) {
+    try {
+      return new HeldSegment(id, store.path(id));
+    } catch (IOException | UncheckedIOException | JournalException e) {
+      return null; // it was just pruned or deleted, or there is no free descriptor
+    }
+  }
+
+  private boolean isDeleted(SegmentId id) {
+    try {
+      SegmentQueues.dataFile(store.path(id));
+      return false;
+    } catch (NoSuchFileException | JournalException e) {
+      return true;
+    } catch (IOException | UncheckedIOException e) {
+      return false; // a disk error is reported by whoever needs the segment
+    }
+  }
+
+  /** Returns the newest segment that was deleted while it was not held, or null. */
+  Path lost() {
+    return lost == null ? null : store.path(lost);
+  }
+
+  @Override
+  public void close() {
+    CloseHelper.quietCloseAll(held);
+    held.clear();
+  }
+}

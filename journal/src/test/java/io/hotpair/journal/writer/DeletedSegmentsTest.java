@@ -1,0 +1,123 @@
+package io.hotpair.journal.writer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.journal.JournalCursor;
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.JournalFixture;
+import io.hotpair.journal.directory.JournalReader;
+import io.hotpair.journal.directory.NodeIdentity;
+import io.hotpair.journal.record.SkipTable;
+import io.hotpair.testing.TestFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DeletedSegmentsTest {
+  @TempDir private Path parent;
+  private Path directory;
+  private ChronicleJournal journal;
+
+  @BeforeEach
+  void open() {
+    directory = parent.resolve("node");
+    journal = ChronicleJournal.open(context());
+  }
+
+  private ChronicleJournal.Context context() {
+    return new ChronicleJournal.Context()
+        .directory(directory)
+        .clusterName("test")
+        .nodeId(0)
+        .blockBytes(1 << 18)
+        .segmentMaxRecords(10)
+        .minFreeBytes(0);
+  }
+
+  @AfterEach
+  void close() {
+    journal.close();
+  }
+
+  private void append(long epoch, int count) {
+    new JournalFixture().append(journal, epoch, 8, count);
+  }
+
+  private void assertReopensWith(long first, long last) {
+    journal.close();
+    journal = ChronicleJournal.open(context());
+    assertEquals(List.of(first, last), List.of(journal.firstSequence(), journal.lastSequence()));
+    try (JournalCursor cursor = journal.cursor(first)) {
+      for (long sequence = first; sequence <= last; sequence++) {
+        assertTrue(cursor.next());
+      }
+    }
+  }
+
+  @Test
+  void shouldKeepRecordsFromBeforeAndAfterEachDeletion() throws IOException {
+    append(1, 25);
+    journal.allowBatches();
+    journal.storeSkips(new SkipTable(List.of(new SkipTable.Skip(1, 3))));
+    for (int round = 0; round < 3; round++) {
+      journal.maintain();
+      assertFalse(journal.rewriteDeleted());
+      TestFiles.delete(directory);
+      append(1, 1);
+      assertTrue(journal.rewriteDeleted());
+      assertEquals(journal.lastSequence(), JournalReader.open(directory).lastSequence());
+      assertThrows(JournalException.class, () -> ChronicleJournal.open(context()));
+      append(1, 2);
+    }
+    assertReopensWith(1, 34);
+    assertEquals(1, journal.skips().rows().size());
+    assertEquals(2, journal.incarnation());
+    assertTrue(NodeIdentity.isMarkedForBatches(directory));
+  }
+
+  @Test
+  void shouldNotBringBackWhatItHasPrunedOrTruncated() throws IOException {
+    append(1, 45);
+    journal.rewriteDeleted();
+    journal.prune(20);
+    journal.cut(27);
+    journal.maintain();
+    assertFalse(journal.rewriteDeleted());
+    TestFiles.delete(directory);
+    assertTrue(journal.rewriteDeleted());
+    assertReopensWith(21, 27);
+  }
+
+  @Test
+  void shouldNameASegmentThatItDoesNotHold() throws IOException {
+    append(1, 10 * HeldSegments.MAX_HELD + 1);
+    journal.rewriteDeleted();
+    assertNull(journal.lostSegment());
+    Path oldest = directory.resolve("segments/00000001-e0-s1");
+    TestFiles.delete(oldest);
+    for (int check = 0; check < 100; check++) {
+      assertFalse(journal.rewriteDeleted());
+    }
+    assertEquals(oldest, journal.lostSegment());
+  }
+
+  @Test
+  void shouldLeaveADirectoryAloneThatAnotherJournalHasOpened() throws IOException {
+    append(1, 5);
+    journal.rewriteDeleted();
+    TestFiles.delete(directory);
+    try (ChronicleJournal other = ChronicleJournal.open(context())) {
+
+      assertThrows(JournalException.class, journal::rewriteDeleted);
+      assertEquals(0, other.lastSequence());
+    }
+  }
+}
