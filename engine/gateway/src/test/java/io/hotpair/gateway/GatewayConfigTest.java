@@ -161,4 +161,13 @@ class GatewayConfigTest {
     String key = "hotpair.gateway." + name;
     assertFails(SettingsException.class, () -> start(settings.with(key, value)), key, remedy);
   }
+
+  @Test
+  void shouldWarnOfAMissingCommaAfterAStream() throws IOException {
+    Settings users = settings.with(Setting.GATEWAY_USERS, "a=session:a,b=session:b");
+    assertContains(
+        start(users.with(Setting.GATEWAY_QUERY_USERS, "a=stream:s b")).warning(),
+        "query.users has 's b'",
+        "Is a comma missing?");
+  }
 }

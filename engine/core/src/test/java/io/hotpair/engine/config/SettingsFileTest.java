@@ -184,6 +184,14 @@ class SettingsFileTest {
     assertEquals(List.of(), settings.inEffect().warnings());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"2=c 3=d", "2=c;3=d", "2=c3=d"})
+  void shouldWarnOfAMissingCommaBetweenHosts(String hosts) throws IOException {
+    assertContains(
+        load("hotpair.observers=" + hosts).warnings().get(0), "'" + hosts + "' as one host");
+    assertEquals(List.of(), load("hotpair.observers = 2 = c, 3=d").warnings());
+  }
+
   @Test
   void shouldReadASystemFileByTheSameRules() throws IOException {
     String text =

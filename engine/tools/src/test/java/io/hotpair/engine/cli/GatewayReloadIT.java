@@ -79,6 +79,16 @@ class GatewayReloadIT {
     }
   }
 
+  @Test
+  void shouldRefuseOnlyAMisspeltPropertyThatTurnsOffAuthentication() {
+    assertContains(
+        Program.java(List.of("-Dhotpiar.key.file=key"), Hotpair.class, "gateway").expect(2),
+        "authentication would be off; set hotpair.key.file");
+    assertContains(
+        Program.java(List.of("-DHotpair.cluster=x"), Hotpair.class, "gateway").run().err(),
+        "Hotpair.cluster is ignored. Did you mean hotpair.cluster?");
+  }
+
   private static void addKey(Path keystore, String alias, String start) {
     Program.of(
             Program.JAVA.resolveSibling("keytool"),

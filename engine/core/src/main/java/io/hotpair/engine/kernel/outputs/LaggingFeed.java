@@ -240,8 +240,7 @@ final class LaggingFeed {
   private State search() {
     for (int reads = 0; output.number() > feed.next(); reads++) {
       if (reads == OutputSearch.READS_PER_TURN) {
-        isStatusDue = !feed.sendStatus(lastNumber, rules);
-        return State.SEARCHING;
+        return pauseSearch();
       }
       boolean isMarkBehind = OutputSearch.mayJump(output, feed.next(), log);
       long from = Math.max(output.mark(), log.first());
@@ -262,9 +261,9 @@ final class LaggingFeed {
       }
       if (isScanCheaper) {
         scanToWanted(from);
-      } else {
-        read(back);
+        return pauseSearch(); // a scan uses up the turn
       }
+      read(back);
     }
     if (feed.epoch() != 0 && output.previousEpoch() != feed.epoch()) {
       refuseBeforeOutput();
@@ -278,6 +277,11 @@ final class LaggingFeed {
       cursor.seek(wanted);
     }
     return State.SENDING;
+  }
+
+  private State pauseSearch() {
+    isStatusDue = !feed.sendStatus(lastNumber, rules);
+    return State.SEARCHING;
   }
 
   /** Reads forward to the wanted output, or to the stream's first output if that is later. */

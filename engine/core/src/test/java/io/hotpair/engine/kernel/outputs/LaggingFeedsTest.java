@@ -185,6 +185,18 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
     assertEquals(2_346, sent.get(0));
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {1, 97, 98, 2_473, 2_474, 2_475, 4_000, 4_400})
+  void shouldContinueAfterAnyOutputOfItsOwnHistoryOnly(long last) {
+    long epoch = last <= 2_474 ? 3 : 5;
+    Feed feed = follow(STREAM, last, epoch);
+    assertSent(last + 1, feed.next() - 1);
+
+    sent.clear();
+    follow(STREAM, last, 4);
+    assertEquals(List.of(), sent.stream().filter(number -> number > 0).toList());
+  }
+
   @Test
   void shouldReportToASubscriberWhileALongSearchLasts() {
     OutputSender sender = newSender();

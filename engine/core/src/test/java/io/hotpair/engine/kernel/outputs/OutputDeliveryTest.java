@@ -258,6 +258,22 @@ class OutputDeliveryTest implements OutputMerge.Taker {
   }
 
   @Test
+  void shouldServeAReturningSubscriberFromMemoryIfItsEpochMatches() {
+    follow(first);
+    run(3, 10);
+    Channel returning = first.own;
+    int packs = returning.packs;
+    first.sender.onFollow(new FollowRequest(2, 1, 1, OWNER, "", 25, 1, 1, ""));
+    first.sender.poll(nowNs, true, null);
+    assertEquals(0, first.late.work(), "the log is not needed");
+    assertEquals(packs + 1, returning.packs);
+
+    first.sender.onFollow(new FollowRequest(3, 1, 1, OWNER, "", 25, 2, 1, ""));
+    run(5, 0);
+    assertEquals(packs + 1, returning.packs, "this subscriber has another history");
+  }
+
+  @Test
   void shouldUseTheAnswerChannelOnceTheOwnChannelHasDeliveredEverything() {
     first.answers = new Channel(0);
     run(1, 10);

@@ -1,6 +1,7 @@
 package io.hotpair.engine.lab.drill;
 
 import static io.hotpair.testing.TextAssertions.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -16,13 +17,16 @@ import io.hotpair.testing.LongStateService;
 import io.hotpair.testing.Processes;
 import io.hotpair.testing.Program;
 import io.hotpair.testing.TestFiles;
+import io.hotpair.transport.Group;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,6 +34,7 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +70,15 @@ class GatewayIT {
     }
   }
 
+  @BeforeEach
+  void startPair() throws IOException {
+    assumeTrue(Program.succeeds("python3", "--version"), "needs Python");
+    Settings settings = Settings.defaults().with(Setting.SERVICE, Counter.class.getName());
+    pair = new ProcessPair(directory.resolve("pair"), settings);
+    processes = new Processes(directory);
+    pair.startAll();
+  }
+
   @AfterEach
   void close() {
     CloseHelper.closeAll(processes, pair);
@@ -72,11 +86,7 @@ class GatewayIT {
 
   @Test
   void shouldApplyEachOrderOnceWhileGatewaysAndThePrimaryAreKilled() throws Exception {
-    assumeTrue(Program.succeeds("python3", "--version"), "needs Python");
-    Settings settings = Settings.defaults().with(Setting.SERVICE, Counter.class.getName());
-    pair = new ProcessPair(directory.resolve("pair"), settings);
-    processes = new Processes(directory);
-    pair.startAll();
+
     List<String> logins = configure("a=session:a,b=session:b,c=session:c,md=stream:orders");
     startGateway(0);
     startGateway(1);
@@ -127,6 +137,87 @@ class GatewayIT {
     assertContains(
         processes.output("python"), "each order once", "Another client has taken", "SEQUENCE_GAP");
     processes.stop("gateway-" + starts);
+  }
+
+  @Test
+  void shouldServeWhileNobodyReadsItsLog() throws IOException {
+    String login = configure("a=session:a").get(0);
+    ports[0] = Group.freePortBase();
+    Process gateway =
+        Program.of(
+                "sh",
+                "-c",
+                "head -c 65536 /dev/zero >&2 && exec \"$@\"",
+                "fills-the-pipe",
+                CommandRun.launcher(),
+                "gateway",
+                "--config",
+                config,
+                "--set=hotpair.gateway.listen=127.0.0.1:" + ports[0])
+            .builder()
+            .redirectErrorStream(true)
+            .start();
+    try {
+      logIn(login, "");
+      logIn(login, "");
+    } finally {
+      gateway.destroyForcibly().onExit().join();
+    }
+  }
+
+  @Test
+  void shouldKeepOpenSslClientsThroughTheManualsRenewal() throws IOException {
+    String login = configure("a=session:a").get(0);
+    Settings.load(config)
+        .with(Setting.GATEWAY_KEYSTORE, directory.resolve("gateway.p12"))
+        .with(
+            Setting.GATEWAY_KEYSTORE_PASSWORD_FILE,
+            Files.writeString(directory.resolve("secret"), "secret"))
+        .store(config);
+    List<String> steps =
+        TestFiles.text(TestFiles.HOME.resolve("docs/gateway.md"))
+            .lines()
+            .map(String::strip)
+            .filter(line -> line.startsWith("keytool "))
+            .toList();
+    assertEquals(4, steps.size());
+    keytool(steps.get(0) + " -startdate -340d");
+    keytool(steps.get(1));
+    startGateway(0);
+    logIn(login, "gateway.pem");
+
+    keytool(steps.get(2).replace("+7d", "-1H")); // as if the week had passed
+    keytool(steps.get(3));
+    logIn(login, "gateway-2.pem");
+    Files.writeString(
+        directory.resolve("gateway.pem"),
+        TestFiles.text(directory.resolve("gateway-2.pem")),
+        StandardOpenOption.APPEND);
+    logIn(login, "gateway.pem");
+  }
+
+  private void keytool(String command) {
+    String[] arguments =
+        command.replace("10.0.0.4", "127.0.0.1").substring("keytool ".length()).split(" ");
+    Program.of(Program.JAVA.resolveSibling("keytool"), arguments, "-storepass", "secret")
+        .in(directory)
+        .expect(0);
+  }
+
+  /** Logs in with the Python client, which retries for a minute. TLS needs trusted certificates. */
+  private void logIn(String login, String trusted) {
+    String script =
+        """
+    import ssl, sys
+    from hotpair_client import Client, Login
+    port, login, trusted = sys.argv[1:]
+    tls = ssl.create_default_context(cafile=trusted) if trusted else None
+    Client([("127.0.0.1", int(port))], Login(*login.split(":"), tls), connect_timeout=60).close()
+    """;
+    Program.of("python3", "-B", "-c", script, ports[0], login, trusted)
+        .env("PYTHONPATH", TestFiles.HOME.resolve("docs/gateway").toAbsolutePath())
+        .in(directory)
+        .expect(0);
   }
 
   /** Writes the gateways' settings, and returns each user with a new password. */
