@@ -45,6 +45,11 @@ public final class HeldFile implements AutoCloseable {
    * restart deletes it.
    */
   public Path writeDraft(Path directory) throws IOException {
+    return writeDraft(directory, Long.MAX_VALUE);
+  }
+
+  /** Like {@link #writeDraft(Path)}, but the draft has zeros from {@code end} on. */
+  public Path writeDraft(Path directory, long end) throws IOException {
     volume.createDirectories(directory);
     Path draft = directory.resolve(DurableFiles.ASIDE_PREFIX + "rewritten-" + file.getName());
     Files.deleteIfExists(draft);
@@ -53,14 +58,14 @@ public final class HeldFile implements AutoCloseable {
     try (RandomAccessFile copy = new RandomAccessFile(draft.toFile(), "rw")) {
       long at = 0;
       content.seek(0);
-      for (int count = content.read(chunk); count > 0; count = content.read(chunk)) {
+      for (int count = content.read(chunk); count > 0 && at < end; count = content.read(chunk)) {
         if (!Arrays.equals(chunk, 0, count, zeros, 0, count)) { // a segment is sparse
           copy.seek(at);
-          copy.write(chunk, 0, count);
+          copy.write(chunk, 0, (int) Math.min(count, end - at));
         }
         at += count;
       }
-      copy.setLength(at);
+      copy.setLength(content.length());
       copy.getFD().sync();
     } catch (IOException e) {
       Files.deleteIfExists(draft); // it must not keep a full disk full

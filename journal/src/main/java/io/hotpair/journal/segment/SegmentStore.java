@@ -3,6 +3,7 @@ package io.hotpair.journal.segment;
 import io.hotpair.journal.disk.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
@@ -111,6 +112,16 @@ public final class SegmentStore {
     DurableFiles.forceTree(aside);
   }
 
+  /** Deletes what a failed attempt has left of a new segment, which has no records yet. */
+  public void discard(SegmentId segment) throws IOException {
+    for (Path each :
+        List.of(path(segment), directory.resolve(DurableFiles.ASIDE_PREFIX + segment))) {
+      if (Files.exists(each)) {
+        DurableFiles.deleteTree(each);
+      }
+    }
+  }
+
   /** Returns the number of the spare segment's files, or 0 if there is no spare. */
   public int spareFiles() {
     String[] names = spare.toFile().list();
@@ -133,7 +144,11 @@ public final class SegmentStore {
 
   /** Fsyncs the directory that contains the segments. */
   public void forceNames() throws IOException {
-    DurableFiles.forceDirectory(directory);
+    try {
+      DurableFiles.forceDirectory(directory);
+    } catch (NoSuchFileException e) {
+      // Something has deleted it. Each segment's name is fsynced when it is written again.
+    }
   }
 
   /** Renames a segment to a temporary name, so that its files can be deleted one by one. */

@@ -50,6 +50,7 @@ public final class ChronicleJournal implements SegmentedJournal {
   private final EpochTable epochs;
   private volatile EpochTable publishedEpochs;
   private volatile boolean areBatchesAllowed;
+  private volatile boolean isCorruptionConfirmed;
   private boolean isReleased;
   private final int maxRecordLength;
   private final RollPlan rollPlan;
@@ -342,11 +343,16 @@ public final class ChronicleJournal implements SegmentedJournal {
   @Override
   public boolean rewriteDeleted() throws IOException {
     synchronized (held) {
-      boolean isAnyDeleted = directory.rewriteDeleted();
-      if (!isReleased && held.rewriteDeleted()) {
-        corrupt.onTruncated(0); // a cursor may have missed the files, and finds real damage again
-        return true;
+      if (isReleased) {
+        return false;
       }
+      JournalException suspected = corrupt.within(this);
+      boolean isAnyDeleted = directory.rewriteDeleted();
+      isAnyDeleted |= held.rewriteDeleted();
+      if (!held.wasComplete()) {
+        corrupt.onTruncated(0); // a cursor may have missed the files, and finds real damage again
+      }
+      isCorruptionConfirmed = suspected != null && held.wasComplete();
       return isAnyDeleted;
     }
   }
@@ -478,7 +484,8 @@ public final class ChronicleJournal implements SegmentedJournal {
 
   @Override
   public JournalException corruption() {
-    return corrupt.within(this);
+    // A cursor cannot tell corruption from a deletion that the next check will undo.
+    return isCorruptionConfirmed || !segments.created().isHolding() ? corrupt.within(this) : null;
   }
 
   /**

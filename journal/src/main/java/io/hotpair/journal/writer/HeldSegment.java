@@ -2,23 +2,23 @@ package io.hotpair.journal.writer;
 
 import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.disk.HeldFile;
-import io.hotpair.journal.disk.Volume;
 import io.hotpair.journal.segment.ForcedMark;
 import io.hotpair.journal.segment.SegmentId;
-import io.hotpair.journal.segment.SegmentQueues;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 
 /** Keeps a segment's files open, and writes them again if they are deleted. Not thread-safe. */
 final class HeldSegment implements AutoCloseable {
   final SegmentId id;
   private final Path directory;
-  private final Volume volume;
+
   private final List<HeldFile> files = new ArrayList<>();
 
   /** The deleted files that the journal may still write to. */
@@ -29,7 +29,7 @@ final class HeldSegment implements AutoCloseable {
   HeldSegment(SegmentId id, Path directory) throws IOException {
     this.id = id;
     this.directory = directory;
-    volume = Volume.of(directory);
+
     try {
       // The mark comes first, so that its copy is never ahead of the records' copy.
       List<Path> paths = new ArrayList<>(DurableFiles.list(directory));
@@ -39,11 +39,21 @@ final class HeldSegment implements AutoCloseable {
           files.add(new HeldFile(path));
         }
       }
-      SegmentQueues.dataFile(directory);
+      if (paths.stream().noneMatch(HeldSegment::isData)) {
+        throw new NoSuchFileException(directory + "/*.cq4");
+      }
     } catch (IOException | RuntimeException e) {
       close();
       throw e;
     }
+  }
+
+  private static boolean isData(Path file) {
+    return file.toString().endsWith(".cq4");
+  }
+
+  int fileCount() {
+    return files.size();
   }
 
   boolean lacksFile() {
@@ -55,10 +65,6 @@ final class HeldSegment implements AutoCloseable {
     return false;
   }
 
-  void createParent() throws IOException {
-    volume.createDirectories(directory.getParent());
-  }
-
   boolean isDetached() {
     return !detached.isEmpty();
   }
@@ -68,14 +74,18 @@ final class HeldSegment implements AutoCloseable {
    * ended.
    *
    * @param last the segment's last record so far.
+   * @param end supplies the end of the complete records in the data file. A copy of what is being
+   *     written would have holes.
    */
-  void rewrite(long last, boolean isActive) throws IOException {
+  void rewrite(long last, boolean isActive, LongSupplier end) throws IOException {
     boolean isDue = !isActive || last != copiedTo;
     List<HeldFile> due =
         files.stream().filter(it -> it.isDeleted() || (isDue && detached.contains(it))).toList();
     List<Path> drafts = new ArrayList<>();
     for (HeldFile file : due) {
-      drafts.add(file.writeDraft(directory.getParent()));
+      drafts.add(
+          file.writeDraft(
+              directory.getParent(), isData(file.path()) ? end.getAsLong() : Long.MAX_VALUE));
       if (!detached.contains(file)) {
         detached.add(file);
       }

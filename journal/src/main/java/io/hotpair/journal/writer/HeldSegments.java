@@ -1,6 +1,7 @@
 package io.hotpair.journal.writer;
 
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.segment.SegmentAppender;
 import io.hotpair.journal.segment.SegmentId;
 import io.hotpair.journal.segment.SegmentMap;
 import io.hotpair.journal.segment.SegmentQueues;
@@ -38,6 +39,7 @@ final class HeldSegments implements AutoCloseable {
   private SegmentMap followed;
   private SegmentId lost;
   private int checks;
+  private boolean wasComplete;
 
   HeldSegments(
       SegmentStore store, WritableSegments segments, RollPlan rollPlan, LongSupplier lastSequence) {
@@ -49,18 +51,27 @@ final class HeldSegments implements AutoCloseable {
 
   /** Writes deleted files again, and returns whether there were any. */
   boolean rewriteDeleted() throws IOException {
+    segments.created().startHolding();
     SegmentMap map = segments.map();
     if (map != followed || ++checks % CHECKS_PER_FULL_CHECK == 0) {
       follow(map);
     }
     boolean isAnyDeleted = false;
+    boolean isAnyIncomplete = false;
     for (int i = 0; i < held.size(); i++) {
       HeldSegment segment = held.get(i);
       if (segment.lacksFile() || segment.isDetached()) {
+        isAnyIncomplete = true;
         isAnyDeleted |= rewrite(segment);
       }
     }
+    wasComplete = !isAnyIncomplete;
     return isAnyDeleted;
+  }
+
+  /** Returns whether the last check has found every record in a file that has its name. */
+  boolean wasComplete() {
+    return wasComplete;
   }
 
   /** The journal removes a segment from its map first, and then deletes it under this lock. */
@@ -74,15 +85,19 @@ final class HeldSegments implements AutoCloseable {
       boolean isDeleted = segment.lacksFile();
       boolean isActive = segment.id.equals(map.last());
       if (isActive) {
-        // A mapped file cannot be replaced, so the next record must begin a new segment.
-        segment.createParent();
-        rollPlan.demand();
+        rollPlan.request(); // a mapped file cannot be replaced
       }
-      segment.rewrite(lastSequence.getAsLong(), isActive);
+      segment.rewrite(lastSequence.getAsLong(), isActive, () -> endOf(segment.id));
       return isDeleted;
     } finally {
       segments.removalLock().unlock();
     }
+  }
+
+  private long endOf(SegmentId id) {
+    SegmentAppender active = segments.appender();
+    long end = active.dataPath().startsWith(store.path(id)) ? active.position() : 0;
+    return end == 0 ? Long.MAX_VALUE : end;
   }
 
   private void follow(SegmentMap map) {
@@ -91,6 +106,7 @@ final class HeldSegments implements AutoCloseable {
     Collections.reverse(all);
     Map<SegmentId, HeldSegment> former = new HashMap<>();
     held.forEach(segment -> former.put(segment.id, segment));
+    segments.created().takeUpTo(map.lastOrdinal(), former);
     held.clear();
     lost = null;
     for (int i = 0; i < all.size(); i++) {

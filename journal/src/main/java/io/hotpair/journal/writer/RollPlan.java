@@ -27,7 +27,6 @@ final class RollPlan {
 
   private boolean isRequestSeen;
   private volatile boolean isRequested;
-  private volatile boolean isDemanded;
   private volatile Next next;
 
   /**
@@ -53,7 +52,6 @@ final class RollPlan {
     step = 0;
     isRequestSeen = false;
     isRequested = false;
-    isDemanded = false;
     next = new Next(first + maxRecords, first + maxRecords / 2);
     if (expected < maxRecords) {
       plan(first - 1, expected);
@@ -87,7 +85,7 @@ final class RollPlan {
    * the segment.
    */
   boolean mustRoll(long sequence) {
-    return isDemanded || sequence - first >= maxRecords || bytes / MAX_OVERSHOOT >= targetBytes;
+    return sequence - first >= maxRecords || bytes / MAX_OVERSHOOT >= targetBytes;
   }
 
   /** Returns whether this record should begin a new segment, provided that the segment is ready. */
@@ -108,11 +106,6 @@ final class RollPlan {
   /** Requests a roll within the next few records. Thread-safe. */
   void request() {
     isRequested = true;
-  }
-
-  /** Makes the next record begin a new segment. Thread-safe. */
-  void demand() {
-    isDemanded = true;
   }
 
   /** Returns the planned roll. Thread-safe. */

@@ -2,6 +2,7 @@ package io.hotpair.journal.writer;
 
 import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.disk.FreeSpace;
+import io.hotpair.journal.disk.Volume;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.segment.ForcedMark;
 import io.hotpair.journal.segment.SegmentAppender;
@@ -44,6 +45,7 @@ public final class WritableSegments implements AutoCloseable {
   private final SegmentPruner pruner;
   private final SpareSlot spare;
   private final WriteErrors errors;
+  private final CreatedSegments created;
   private final AtomicReference<List<Unforced>> unforced = new AtomicReference<>(List.of());
   private final Queue<AutoCloseable> left = new ConcurrentLinkedQueue<>();
   private final ReentrantLock removal = new ReentrantLock();
@@ -71,6 +73,7 @@ public final class WritableSegments implements AutoCloseable {
     this.blockBytes = blockBytes;
     space = FreeSpace.of(store.journalDirectory(), minFreeBytes);
     this.errors = errors;
+    created = new CreatedSegments(Volume.of(store.journalDirectory()));
     spare = new SpareSlot(store, space, errors);
   }
 
@@ -148,12 +151,7 @@ public final class WritableSegments implements AutoCloseable {
 
   private void switchTo(SegmentId next, EpochTable epochs) throws IOException {
     SegmentId before = map.get().last();
-    SegmentHeader header = new SegmentHeader(blockBytes, bootId, epochs);
-    SegmentAppender made = spare.activate(next, header);
-    if (made == null) {
-      store.create(next, header);
-      made = SegmentAppender.open(store.path(next), blockBytes, space, errors);
-    }
+    SegmentAppender made = open(next, epochs, true);
     // Queue the old segment before updating the map. A thread that fsyncs the new segment then sees
     // what it must fsync first.
     SegmentAppender former = appender;
@@ -299,9 +297,40 @@ public final class WritableSegments implements AutoCloseable {
   private SegmentId create(EpochTable epochs, long lastSequence, boolean isBase)
       throws IOException {
     SegmentId next = nextId(epochs, lastSequence, isBase);
-    store.create(next, new SegmentHeader(blockBytes, bootId, epochs));
-    appender = SegmentAppender.open(store.path(next), blockBytes, space, errors);
+    appender = open(next, epochs, false);
     return next;
+  }
+
+  /** Makes a new segment. A cleaner that deletes it half-way must not stop the journal. */
+  private SegmentAppender open(SegmentId next, EpochTable epochs, boolean mayUseSpare)
+      throws IOException {
+    SegmentHeader header = new SegmentHeader(blockBytes, bootId, epochs);
+    for (int attempt = 1; ; attempt++) {
+      SegmentAppender made = null;
+      try {
+        if (attempt > 1) {
+          created.restoreParent(store.path(next));
+          store.discard(next);
+        }
+        made = mayUseSpare ? spare.activate(next, header) : null;
+        if (made == null) {
+          store.create(next, header);
+          made = SegmentAppender.open(store.path(next), blockBytes, space, errors);
+        }
+        created.hold(next, store.path(next));
+        return made;
+      } catch (IOException | RuntimeException e) {
+        CloseHelper.quietClose(made);
+        if (!created.mayRetry(e, attempt)) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** Returns the segments that are held since their creation. Thread-safe. */
+  CreatedSegments created() {
+    return created;
   }
 
   /** Fsyncs up to an appended record, and returns its sequence number. Thread-safe. */
@@ -455,6 +484,6 @@ public final class WritableSegments implements AutoCloseable {
     isClosed = true;
     closeLeft();
     unforced.getAndSet(List.of()).forEach(one -> one.file().close());
-    CloseHelper.closeAll(spare, appender);
+    CloseHelper.closeAll(spare, appender, created);
   }
 }

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DeletedSegmentsTest {
   @TempDir private Path parent;
@@ -76,11 +78,40 @@ class DeletedSegmentsTest {
       assertEquals(journal.lastSequence(), JournalReader.open(directory).lastSequence());
       assertThrows(JournalException.class, () -> ChronicleJournal.open(context()));
       append(1, 2);
+      journal.rewriteDeleted();
     }
     assertReopensWith(1, 34);
     assertEquals(1, journal.skips().rows().size());
     assertEquals(2, journal.incarnation());
     assertTrue(NodeIdentity.isMarkedForBatches(directory));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "segments/.tmp-spare", "segments/.tmp-spare/metadata.cq4t"})
+  void shouldRollAndKeepEveryRecordBetweenTwoChecks(String deleted) throws IOException {
+    append(1, 9);
+    journal.maintain();
+    journal.rewriteDeleted();
+    TestFiles.delete(directory.resolve(deleted));
+    append(1, 3);
+    TestFiles.delete(directory);
+    append(1, 3);
+    assertTrue(journal.rewriteDeleted());
+    assertNull(journal.lostSegment());
+    assertReopensWith(1, 15);
+  }
+
+  @Test
+  void shouldNotTakeADeletionForCorruption() throws IOException {
+    append(1, 15);
+    journal.rewriteDeleted();
+    TestFiles.delete(directory);
+    assertThrows(JournalException.class, () -> JournalFixture.readEpochs(journal));
+    assertNull(journal.corruption());
+    journal.rewriteDeleted();
+    journal.rewriteDeleted();
+    assertNull(journal.corruption());
+    assertEquals(15, JournalFixture.readEpochs(journal).size());
   }
 
   @Test

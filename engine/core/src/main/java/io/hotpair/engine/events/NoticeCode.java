@@ -546,8 +546,8 @@ public enum NoticeCode {
       "Find the component that reads the stream. Add its link to the system file, or call `ReplicaContext.feeds` on all replicas of this component. Then restart one node at a time. To remove the link instead, restart the other component without it first, and then these nodes, whose disks would otherwise fill."),
   FILES_DELETED(
       "Something has deleted files in this node's `hotpair.dir`, and the node has written them again.",
-      "The node keeps serving. Older snapshots and `given-up` stay deleted. If `LOCK` was deleted, the directory counts as moved at the next start.",
-      "Find and stop what deletes the files. Then restart one node at a time, while the other is hot, so that the watchdog records the directory."),
+      "The node keeps serving. Older snapshots and `given-up` stay deleted. ",
+      "Find and stop what deletes the files."),
   FILES_MISSING(
       "Files in this node's `hotpair.dir` are gone, and the node cannot write them again.",
       "If the node stops while no other node is hot, committed operations can be LOST.",

@@ -214,13 +214,11 @@ class RepairTest {
     assertNull(pair.failure(node));
 
     Path files = pair.journal(node);
-    await(
-        "every record on the disk",
-        () -> JournalReader.open(files).lastSequence() == pair.replica(node).held());
-    pair.start(1 - node);
-    await("a hot standby", pair::isWhole);
+    await("every record on the disk", () -> lastOnDisk(files) == pair.replica(node).held());
     pair.stop(node);
-    pair.start(node);
+    pair.start(node); // as the only member, it must prove its directory
+    offer(1);
+    pair.start(1 - node);
     await("a hot standby", pair::isWhole);
     assertFalse(Files.exists(files.resolve(SetAside.DIRECTORY_NAME)));
     pair.stop(1 - node);
@@ -257,6 +255,14 @@ class RepairTest {
       embedded.submit(operation, Duration.ofMinutes(1)).join();
     }
     followUntil("every output", () -> received == offered);
+  }
+
+  private static long lastOnDisk(Path files) {
+    try {
+      return JournalReader.open(files).lastSequence();
+    } catch (JournalException e) {
+      return 0; // a surviving mark is ahead of the copy
+    }
   }
 
   private boolean hasNotice(int node, NoticeCode code) {

@@ -46,6 +46,13 @@ public final class MembershipKeeper {
      * have been truncated since.
      */
     long forced();
+
+    /**
+     * Returns the lock file's inode if the file may have been replaced since the launch, or else 0.
+     */
+    default long lockInode() {
+      return 0;
+    }
   }
 
   /** Keeps {@code cluster}, by which frames are filtered, equal to the stored cluster id. */

@@ -9,6 +9,7 @@ import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.model.Promise;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.RegistrationResponse;
+import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.FollowedRegister;
 import io.hotpair.engine.kernel.node.membership.RegistrationRule;
@@ -116,7 +117,7 @@ public final class Registration {
       versionsSentAtNs = nowNs;
       SpeaksFrame.send(publisher, own().nodeId(), node.protocol().incarnation(), own().wire());
     }
-    if (knownTo == register.id() && node.protocol().isWatchedMember(nowNs)) {
+    if (knownTo == register.id() && node.protocol().isWatchedMember(nowNs) && isLockKnown()) {
       return 0;
     }
     if (!isRegistered()) {
@@ -131,12 +132,27 @@ public final class Registration {
   }
 
   /**
+   * Returns whether the register has the lock file by which the next process will prove its
+   * directory (I1).
+   */
+  private boolean isLockKnown() {
+    long inode = membership.lockInode();
+    StorageIdentity known = inode == 0 ? null : kept.kept().storage(node.protocol().self());
+    return known == null || known.inode() == inode;
+  }
+
+  private StorageIdentity storage() {
+    long inode = membership.lockInode();
+    return inode == 0 ? own().storage() : own().storage().withInode(inode);
+  }
+
+  /**
    * Withdraws this process's boot id, because its disk may have lost writes (J4). The note on that
    * disk may be lost too. The report is sent once, and is not acknowledged.
    */
   public void reportFailedWrite(ControlPublisher publisher) {
     if (isRegistered() && !own().isObserver()) {
-      send(publisher, now(node.protocol().incarnation()).at(own().storage().withLostWrites()));
+      send(publisher, now(node.protocol().incarnation()).at(storage().withLostWrites()));
     }
   }
 
@@ -176,6 +192,7 @@ public final class Registration {
   private RegistrationRequest now(long incarnation) {
     return own()
         .as(incarnation)
+        .at(storage())
         .withJournal(new Position(journal.epochs().lastEpoch(), journal.lastSequence()))
         .following(membership.clusterId(), register.id(), node.timeline().stored());
   }

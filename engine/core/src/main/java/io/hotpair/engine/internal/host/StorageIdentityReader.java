@@ -50,10 +50,15 @@ public final class StorageIdentityReader {
         line(system.resolve("proc/sys/kernel/random/boot_id")),
         address,
         number(file, "unix:dev"),
-        number(file, "unix:ino"),
+        inodeOf(file),
         volumeId,
         isVolumeSingle,
         label(system, file.getParent(), address));
+  }
+
+  /** Returns the inode of a lock file, which must exist. */
+  public static long inodeOf(Path lockFile) {
+    return number(lockFile, "unix:ino");
   }
 
   private static String machineId(Path system) {

@@ -23,6 +23,9 @@ public final class DeletedFiles implements Agent {
   /** A failed attempt may have copied gigabytes. */
   private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
+  /** Once the node has closed a deleted file, its content is gone. */
+  private static final int LAST_ATTEMPTS = 5;
+
   private final NodeStorage files;
   private final NodeDirectory membership;
   private final StoredViewFile view;
@@ -80,6 +83,7 @@ public final class DeletedFiles implements Agent {
 
   private void onChecked(boolean wasDeleted) {
     if (wasDeleted) {
+      membership.readLockAgain();
       log.notices()
           .report(
               NoticeCode.FILES_DELETED,
@@ -106,8 +110,16 @@ public final class DeletedFiles implements Agent {
             GRACE_NS);
   }
 
-  @Override
-  public void onClose() {
+  /** Saves what was deleted since the last check. Call this after the node's threads have ended. */
+  public void finish() {
+    for (int attempt = 0; attempt < LAST_ATTEMPTS; attempt++) {
+      try {
+        rewrite();
+        break;
+      } catch (IOException | RuntimeException e) {
+        raiseMissing(e.getMessage());
+      }
+    }
     snapshots.close();
   }
 

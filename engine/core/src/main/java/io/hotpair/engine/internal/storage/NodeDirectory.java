@@ -26,6 +26,7 @@ public final class NodeDirectory implements MembershipKeeper.Store {
   private final Membership membership;
   private final ChronicleJournal journal;
   private volatile long forced;
+  private volatile long lockInode;
   private long forcedRecords;
   private long nextForceNs = System.nanoTime() + FORCE_INTERVAL_NS;
 
@@ -64,6 +65,16 @@ public final class NodeDirectory implements MembershipKeeper.Store {
         journal.hasLostWrites() ? storage.withLostWrites() : storage,
         settings.isObserver,
         Timeline.ROOT);
+  }
+
+  /** Notes the inode of the lock file, which is new if something has deleted the file. */
+  void readLockAgain() {
+    lockInode = StorageIdentityReader.inodeOf(journal.lockFile());
+  }
+
+  @Override
+  public long lockInode() {
+    return lockInode;
   }
 
   /** See {@link Membership#rewriteDeleted}. */

@@ -101,6 +101,7 @@ public final class ReplicaWiring {
   private final NodeSetup.OutputPorts outputPorts;
   private final Node node;
   private StoredViewFile viewFile;
+  private DeletedFiles deleted;
   private StallMonitor stalls;
   private DiskProbe probe;
 
@@ -263,7 +264,9 @@ public final class ReplicaWiring {
     // These three run at close, after the threads have stopped and before the earlier resources are
     // closed.
     opened(this::logStop);
+    deleted = new DeletedFiles(files, directory, viewFile);
     opened(this::takeLastSnapshot);
+    opened(deleted::finish);
     opened(node.inProcess()::end); // in case a duty thread is in System.exit, and so never ends
     ReplicaThreads threads = opened(new ReplicaThreads(plan, driver, failure, node));
     stalls =
@@ -353,8 +356,7 @@ public final class ReplicaWiring {
     threads.repeat("hotpair-snapshots", snapshots::doWork, ReplicaThreads.BACKGROUND_IDLE_NS);
     threads.startIsolated(outputs, ReplicaThreads.BACKGROUND_IDLE_NS);
     threads.startJournalTasks(journal);
-    threads.startIsolated(
-        new DeletedFiles(files, directory, viewFile), ReplicaThreads.UPKEEP_IDLE_NS);
+    threads.startIsolated(deleted, ReplicaThreads.UPKEEP_IDLE_NS);
   }
 
   /** Opens the file that publishes latencies. If that fails, the node serves without the file. */

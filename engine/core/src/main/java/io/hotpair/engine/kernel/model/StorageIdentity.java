@@ -80,6 +80,12 @@ public record StorageIdentity(
     return isAccepted() ? withLostWrites() : this;
   }
 
+  /** Returns the identity after the process has replaced its deleted lock file. */
+  public StorageIdentity withInode(long other) {
+    return new StorageIdentity(
+        machineId, bootId, address, fileSystem, other, volumeId, isVolumeSingle, label);
+  }
+
   public StorageIdentity withBootId(String other) {
     return new StorageIdentity(
         machineId, other, address, fileSystem, inode, volumeId, isVolumeSingle, label);

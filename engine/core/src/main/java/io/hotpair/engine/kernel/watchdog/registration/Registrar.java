@@ -148,25 +148,28 @@ public final class Registrar {
           registrationsWith(new ProcessRegistration(member, request.storage()), view);
       long last = Math.max(metadata.lastIncarnation(), request.incarnation());
       register.keep(metadata.with(last, metadata.configuration()).with(registrations));
-    } else if (request.storage().bootId().isEmpty() && isNeeded(member, view)) {
-      forgetBoot(member);
+    } else {
+      update(member, request.storage(), isNeeded(member, view));
     }
     return accept(request.incarnation());
   }
 
   /**
-   * Records that a member has reported a failed write, so that a cold start treats it like one that
-   * has lost power (J4). The node's next process has its own registration.
+   * Records what a running process reports about its directory. After a failed write, a cold start
+   * treats a member like one that has lost power (J4). A process that has replaced its deleted lock
+   * file vouches for the new one (I1).
    */
-  private void forgetBoot(Member member) {
+  private void update(Member member, StorageIdentity reported, boolean isNeeded) {
     ClusterMetadata metadata = register.metadata();
     StorageIdentity served = metadata.storage(member);
-    if (!served.bootId().isEmpty() && !served.isAccepted()) {
-      ProcessRegistration failed = new ProcessRegistration(member, served.withLostWrites());
+    StorageIdentity next = served.withInode(reported.inode());
+    next = isNeeded && reported.bootId().isEmpty() ? next.withLostWrites() : next;
+    if (!served.isAccepted() && !next.equals(served)) {
+      ProcessRegistration updated = new ProcessRegistration(member, next);
       register.keep(
           metadata.with(
               metadata.registrations().stream()
-                  .map(each -> each.member().equals(member) ? failed : each)
+                  .map(each -> each.member().equals(member) ? updated : each)
                   .toList()));
     }
   }
