@@ -53,8 +53,8 @@ spec:
             - node
             - --config=/etc/hotpair/cluster.properties
           env:
-            # Tools in the pod inherit this, and may take a quarter of the memory limit. Stay within that.
-            - {name: HOTPAIR_JAVA_OPTIONS, value: -Xms768m}
+            # Tools in the pod inherit this, and may take a quarter of the memory limit. Stay below that.
+            - {name: HOTPAIR_JAVA_OPTIONS, value: -Xms512m}
           ports:
             - name: status
               containerPort: 8421

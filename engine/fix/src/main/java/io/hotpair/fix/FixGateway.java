@@ -2,6 +2,7 @@ package io.hotpair.fix;
 
 import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.config.SettingsException;
 import io.hotpair.engine.events.QueuedOutput;
 import io.hotpair.gateway.access.Accepted;
 import io.hotpair.gateway.access.Access;
@@ -232,9 +233,24 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   public static void main(String[] arguments) throws IOException {
     QueuedOutput.replaceStandardStreams();
     Hangup.handle(() -> {});
-    GatewayOptions options = GatewayOptions.ofSystemProperties();
+    try {
+      Typos.checkArguments(arguments).forEach(FixGateway::warn);
+      serve(GatewayOptions.ofSystemProperties());
+    } catch (IllegalArgumentException | SettingsException e) {
+      warn(e.getMessage());
+      System.exit(1);
+    }
+  }
+
+  private static void warn(String text) {
+    System.err.println("fix gateway: " + text);
+  }
+
+  private static void serve(GatewayOptions options) throws IOException {
     IdleStrategy idle = new BackoffIdleStrategy(100, 10, 1_000, TimeUnit.MICROSECONDS.toNanos(100));
     Settings settings = Settings.defaults();
+    settings.warnings().forEach(FixGateway::warn);
+    boolean isOpenToAll = System.getProperty("fix.passwords", "").isEmpty();
     try (FixGateway gateway = launch(settings, options);
         FixMetrics metrics = new FixMetrics(settings, gateway.reloader)) {
       metrics.start();
@@ -244,6 +260,9 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
         idle.idle(gateway.poll());
         if (!isAnnounced && gateway.isOpen()) {
           System.out.println("fix gateway: listens on " + options.host() + ":" + options.port());
+          if (isOpenToAll) {
+            warn("fix.passwords is not set, so anyone can log on");
+          }
           isAnnounced = true;
         }
       }

@@ -133,7 +133,7 @@ public record GatewayOptions(
           "fix.day.end is "
               + value
               + ": it must be a time in UTC, such as 22:00, or a time and a zone, such as 17:00"
-              + " America/New_York",
+              + " America/New_York. A zone's name is case-sensitive, and is no abbreviation",
           e);
     }
   }

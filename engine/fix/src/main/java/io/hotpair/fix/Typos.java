@@ -69,10 +69,29 @@ final class Typos {
     return warnings;
   }
 
+  /** Returns the warnings for the program's arguments, of which it takes none. */
+  static List<String> checkArguments(String... arguments) {
+    List<String> warnings = new ArrayList<>();
+    for (String argument : arguments) {
+      String key = argument.replaceFirst("(?s)=.*", "");
+      if (lacks(System.getProperties(), PASSWORDS)
+          && meant(key.replaceFirst("^-+D?", "")).equals(Optional.of(PASSWORDS))) {
+        throw new IllegalArgumentException(
+            "the argument "
+                + key
+                + " is ignored, so anyone could log on: put -D"
+                + PASSWORDS
+                + " before the class name");
+      }
+      warnings.add("the argument " + key + " is ignored; properties go before the class name");
+    }
+    return warnings;
+  }
+
   /** Returns the known property that a key resembles. The prefix, too, may be misspelt. */
   private static Optional<String> meant(String key) {
     String lower = key.toLowerCase(Locale.ROOT).replaceAll("[-_]", ".");
-    if (lower.matches("fix\\.?(pass(wo?r?d)?s?|pwds?)(\\.?(file|path))?")) {
+    if (lower.matches("(hotpair\\.)?fix\\.?(pass?(wo?r?d)?s?|pwds?)(\\.?(file|path))?")) {
       return Optional.of(PASSWORDS);
     }
     // Other libraries have short properties such as jmx.port.

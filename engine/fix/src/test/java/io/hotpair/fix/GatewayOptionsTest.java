@@ -3,6 +3,7 @@ package io.hotpair.fix;
 import static io.hotpair.testing.TextAssertions.assertContains;
 import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -118,5 +119,14 @@ class GatewayOptionsTest {
     assertContains(refusal("fix.day.orders.expire", "Y"), "it must be true or false");
     assertContains(refusal("fix.sending.time.tolerance.s", "2m"), "seconds from 0 to 86400");
     assertContains(refusal("fix.sending.time.tolerance.s", "86401"), "seconds from 0 to 86400");
+  }
+
+  @Test
+  void shouldRefusePasswordsThatFollowTheClassName() {
+    assertThrows(
+        IllegalArgumentException.class, () -> Typos.checkArguments("-Dfix.passwords=file"));
+    assertEquals(
+        List.of("the argument -Dfix.port is ignored; properties go before the class name"),
+        Typos.checkArguments("-Dfix.port=1"));
   }
 }

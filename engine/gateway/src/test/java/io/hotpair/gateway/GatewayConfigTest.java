@@ -163,7 +163,12 @@ class GatewayConfigTest {
   }
 
   @Test
-  void shouldWarnOfAMissingCommaAfterAStream() throws IOException {
+  void shouldWarnOfAMissingCommaAfterAStream(@TempDir Path directory) throws IOException {
+    Settings wrapped =
+        load(
+            directory,
+            "hotpair.gateway.users=a=session:a,b=session:b\nhotpair.gateway.query.users=a=stream:s\\\n  b");
+    assertContains(start(wrapped).warning(), "query.users has 's b'");
     Settings users = settings.with(Setting.GATEWAY_USERS, "a=session:a,b=session:b");
     assertContains(
         start(users.with(Setting.GATEWAY_QUERY_USERS, "a=stream:s b")).warning(),

@@ -348,7 +348,7 @@ public final class ChronicleJournal implements SegmentedJournal {
       }
       JournalException suspected = corrupt.within(this);
       boolean isAnyDeleted = directory.rewriteDeleted();
-      isAnyDeleted |= held.rewriteDeleted();
+      isAnyDeleted |= held.rewriteDeleted(suspected != null);
       if (!held.wasComplete()) {
         corrupt.onTruncated(0); // a cursor may have missed the files, and finds real damage again
       }

@@ -8,6 +8,7 @@ import io.hotpair.journal.segment.SegmentQueues;
 import io.hotpair.journal.segment.SegmentStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +17,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 
 /**
@@ -23,8 +26,16 @@ import org.agrona.CloseHelper;
  * Those cover the records since a snapshot. Use it on one background thread.
  */
 final class HeldSegments implements AutoCloseable {
-  /** Each takes four file descriptors, and a journal that is kept has thousands of segments. */
-  static final int MAX_HELD = 32;
+  /**
+   * Older segments are checked less often. A cleaner that reaches them usually reaches these too.
+   */
+  private static final int RECENT = 32;
+
+  /** A journal that is kept has thousands of segments. */
+  private static final int MAX_HELD = 1024;
+
+  /** Each segment takes four descriptors, so a log may use an eighth of the process's. */
+  private static final int DESCRIPTORS_PER_SEGMENT = 32;
 
   private static final int CHECKS_PER_FULL_CHECK = 50;
 
@@ -36,6 +47,7 @@ final class HeldSegments implements AutoCloseable {
   /** Newest first. A segment that returned before its successor could undo a truncation. */
   private final List<HeldSegment> held = new ArrayList<>();
 
+  private int limit;
   private SegmentMap followed;
   private SegmentId lost;
   private int checks;
@@ -49,16 +61,36 @@ final class HeldSegments implements AutoCloseable {
     this.lastSequence = lastSequence;
   }
 
-  /** Writes deleted files again, and returns whether there were any. */
-  boolean rewriteDeleted() throws IOException {
+  /** Returns how many segments may be held. */
+  static int limit() {
+    try {
+      Matcher files =
+          Pattern.compile("Max open files +(\\d{1,9})")
+              .matcher(Files.readString(Path.of("/proc/self/limits")));
+      int allowed = files.find() ? Integer.parseInt(files.group(1)) / DESCRIPTORS_PER_SEGMENT : 0;
+      return Math.max(RECENT, Math.min(MAX_HELD, allowed));
+    } catch (IOException e) {
+      return RECENT;
+    }
+  }
+
+  /**
+   * Writes deleted files again, and returns whether there were any.
+   *
+   * @param isThorough whether to check the older segments now.
+   */
+  boolean rewriteDeleted(boolean isThorough) throws IOException {
+    limit = limit == 0 ? limit() : limit;
     segments.created().startHolding();
     SegmentMap map = segments.map();
-    if (map != followed || ++checks % CHECKS_PER_FULL_CHECK == 0) {
+    boolean isFull = ++checks % CHECKS_PER_FULL_CHECK == 0 || isThorough || !wasComplete;
+    wasComplete = false;
+    if (map != followed || isFull) {
       follow(map);
     }
     boolean isAnyDeleted = false;
     boolean isAnyIncomplete = false;
-    for (int i = 0; i < held.size(); i++) {
+    for (int i = 0; i < held.size() && (i < RECENT || isFull || isAnyIncomplete); i++) {
       HeldSegment segment = held.get(i);
       if (segment.lacksFile() || segment.isDetached()) {
         isAnyIncomplete = true;
@@ -111,8 +143,8 @@ final class HeldSegments implements AutoCloseable {
     lost = null;
     for (int i = 0; i < all.size(); i++) {
       SegmentId id = all.get(i);
-      HeldSegment segment = i < MAX_HELD ? former.remove(id) : null;
-      segment = segment == null && i < MAX_HELD ? hold(id) : segment;
+      HeldSegment segment = i < limit ? former.remove(id) : null;
+      segment = segment == null && i < limit ? hold(id) : segment;
       if (segment != null) {
         held.add(segment);
       } else if (lost == null && isDeleted(id) && segments.map().effective().contains(id)) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
@@ -128,12 +129,26 @@ class DeletedSegmentsTest {
   }
 
   @Test
-  void shouldNameASegmentThatItDoesNotHold() throws IOException {
-    append(1, 10 * HeldSegments.MAX_HELD + 1);
+  void shouldWriteAnOldSegmentAgainWithinFiveSeconds() throws IOException {
+    assumeTrue(HeldSegments.limit() > 40, "needs more file descriptors");
+    append(1, 400);
     journal.rewriteDeleted();
-    assertNull(journal.lostSegment());
+    TestFiles.delete(directory.resolve("segments/00000001-e0-s1"));
+    for (int check = 0; check < 50; check++) {
+      journal.rewriteDeleted();
+    }
+    assertReopensWith(1, 400);
+  }
+
+  @Test
+  void shouldNameASegmentThatItDoesNotHold() throws IOException {
+    append(1, 1);
+    journal.close();
+    journal = ChronicleJournal.open(context());
+    append(1, 1);
     Path oldest = directory.resolve("segments/00000001-e0-s1");
-    TestFiles.delete(oldest);
+    TestFiles.delete(oldest); // before the first check
+
     for (int check = 0; check < 100; check++) {
       assertFalse(journal.rewriteDeleted());
     }

@@ -17,6 +17,7 @@ final class LogicalLines {
   private static final Pattern LIST_KEY =
       Pattern.compile(
           "[\\w.-]+\\.(users|nodes|observers|watchdogs|gateways|hosts|components|link|replicas)[ =:]");
+  private static final Pattern WORD_END = Pattern.compile("\\w\\\\$");
   private static final Pattern KEY = Pattern.compile("[\\w.-]+");
   private static final Pattern SYSTEM_KEY =
       Pattern.compile("(system|component)\\.[\\w.-]+ *(=|: )");
@@ -68,6 +69,12 @@ final class LogicalLines {
       // If the last entry is commented out, the backslash before it must not swallow the next key.
       boolean mayEnd = skipComments() || !isContinued(line);
       line = mayEnd && isAtKey() ? "" : next();
+      // Two users without a comma must not merge into one valid name.
+      if (first.contains(".users")
+          && INDENT.matcher(line).lookingAt()
+          && WORD_END.matcher(seen).find()) {
+        joined.append(' ');
+      }
     }
     return joined.append(asSeen(line)).toString();
   }

@@ -549,9 +549,9 @@ public enum NoticeCode {
       "The node keeps serving. Older snapshots and `given-up` stay deleted. ",
       "Find and stop what deletes the files."),
   FILES_MISSING(
-      "Files in this node's `hotpair.dir` are gone, and the node cannot write them again.",
+      "Files in `hotpair.dir` are gone, and the process cannot write them again.",
       "If the node stops while no other node is hot, committed operations can be LOST.",
-      "Fix the cause that the notice names, and the node tries again. Or, while the other node is hot, restart this node with an empty `hotpair.dir`."),
+      "Fix the cause that the notice names, and the node tries again. Or, while the other node is hot and has no such notice, restart this node with an empty `hotpair.dir`. Restart a watchdog while both nodes run."),
   INODES_LOW(
       "The file system of `hotpair.dir` has fewer than 100 free inodes.",
       "Without inodes, the node stops at its next view or journal segment.",

@@ -16,6 +16,7 @@ import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.status.ProcessFile;
+import io.hotpair.engine.internal.status.ProcessState;
 import io.hotpair.engine.internal.storage.RepairNeededException;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.directory.JournalReader;
@@ -223,6 +224,20 @@ class RepairTest {
     assertFalse(Files.exists(files.resolve(SetAside.DIRECTORY_NAME)));
     pair.stop(1 - node);
     followUntil("every output", () -> received == offered);
+  }
+
+  @Test
+  void shouldNoticeADeletedRegister() throws IOException {
+    Path register =
+        TestFiles.walk(directory).filter(file -> file.endsWith("register")).findAny().orElseThrow();
+    Files.delete(register);
+    await(
+        "the trouble",
+        () ->
+            ProcessState.of(register.getParent())
+                .get(0)
+                .troubles()
+                .contains("files in its directory are gone"));
   }
 
   @Test

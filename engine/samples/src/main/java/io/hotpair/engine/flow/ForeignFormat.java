@@ -24,7 +24,8 @@ enum ForeignFormat {
   PARQUET("PAR1", "a Parquet file; write it as CSV, without a header"),
   OLD_EXCEL("\320\317\021\340", "a spreadsheet; save it as CSV, unchanged");
 
-  private static final int SAMPLE_LENGTH = 256;
+  private static final int SAMPLE_LENGTH = 512;
+  private static final int TAR_MAGIC_OFFSET = 257;
 
   /** A byte order mark of UTF-16, or no control characters. A valid length starts with one. */
   private static final Pattern TEXT =
@@ -63,6 +64,9 @@ enum ForeignFormat {
     }
     if (start.startsWith("PK\003\004")) {
       return "is a .zip; unpack it, then name the file of operations that was in it";
+    }
+    if (start.startsWith("ustar", TAR_MAGIC_OFFSET)) {
+      return "is a tar archive; unpack it, then name the file of operations that was in it";
     }
     String known =
         Arrays.stream(values())

@@ -11,9 +11,13 @@ import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.disk.Shortage;
 import io.hotpair.transport.TransportException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine;
 
 /**
@@ -23,6 +27,8 @@ import picocli.CommandLine;
 public final class OneLineErrors {
   /** The exit code that shells report for a process terminated by SIGINT. */
   private static final int INTERRUPTED_EXIT = 130;
+
+  private static final Pattern PATH = Pattern.compile("(?<![\\w.])/[\\w./-]+");
 
   private OneLineErrors() {}
 
@@ -137,6 +143,10 @@ public final class OneLineErrors {
 
   private static String line(Throwable error) {
     String line = String.valueOf(error.getMessage()).replaceAll("\\s*[\\r\\n]+\\s*", " ");
+    Matcher path = PATH.matcher(line);
+    if (line.contains("No space left") && !line.contains("inodes") && path.find()) {
+      line += Shortage.ofInodes(Path.of(path.group())).map(". "::concat).orElse("");
+    }
     // Java reports this for a file name that the locale's charset cannot encode.
     return line.contains("unmappable characters")
         ? line + "; start Java with LC_ALL=C.UTF-8"

@@ -260,6 +260,9 @@ public record ProcessState(
               + seconds(own.value(CounterName.SILENT_NS))
               + ": it is suspended, gets no CPU time, or waits for its disk");
     }
+    if (noticeCodes().containsValue(NoticeCode.FILES_MISSING.name())) {
+      troubles.add("files in its directory are gone");
+    }
     if (isNode()) {
       addOfNode(troubles);
     } else {

@@ -105,7 +105,7 @@ public final class DeletedFiles implements Agent {
                 + " were deleted, and the node cannot write them again: "
                 + why
                 + ". If it stops while no other node is hot, committed operations can be LOST. Fix"
-                + " the cause. Or, while the other node is hot, restart this node with an empty"
+                + " the disk. Or, while the other node is hot and has no such notice, restart this node with an empty"
                 + " hotpair.dir.",
             GRACE_NS);
   }

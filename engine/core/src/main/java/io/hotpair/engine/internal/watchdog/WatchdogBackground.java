@@ -1,9 +1,12 @@
 package io.hotpair.engine.internal.watchdog;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.operator.DecisionRequests;
 import io.hotpair.engine.internal.operator.MoveRequests;
 import io.hotpair.engine.internal.operator.WireRequests;
+import io.hotpair.journal.disk.HeldFile;
+import java.io.File;
 import java.io.Flushable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,7 +17,10 @@ import org.agrona.concurrent.Agent;
  * and serving operator commands.
  */
 final class WatchdogBackground implements Agent {
+  private static final String MISSING_NOTICE = "filesMissing";
+
   private final Flushable notes;
+  private final File register;
   private final MoveRequests moves;
   private final WireRequests rises;
   private final DecisionRequests promotions;
@@ -29,6 +35,7 @@ final class WatchdogBackground implements Agent {
    */
   WatchdogBackground(Flushable notes, Path directory, OperatorQueue operators, EventLog log) {
     this.notes = notes;
+    register = directory.resolve("register").toFile();
     this.operators = operators;
     this.log = log;
     moves = new MoveRequests(directory);
@@ -48,11 +55,27 @@ final class WatchdogBackground implements Agent {
   @Override
   public int doWork() {
     flushNotes();
+    checkRegister();
     moves.serve(operators::move, log);
     rises.serve(operators::raiseWire, log);
     promotions.serve(new Deciders.Promotions(operators), log);
     acceptances.serve(new Deciders.Acceptances(operators), log);
     return 0;
+  }
+
+  /** The nodes store all that the register has (W4), so nothing needs to be written again here. */
+  private void checkRegister() {
+    if (HeldFile.isDeleted(register)) {
+      log.notices()
+          .raise(
+              NoticeCode.FILES_MISSING,
+              MISSING_NOTICE,
+              "The register "
+                  + register
+                  + " was deleted. Failover still works. Restart this watchdog while all nodes run: it rebuilds the register from them, and nothing is lost.");
+    } else {
+      log.notices().clear(MISSING_NOTICE);
+    }
   }
 
   private void flushNotes() {

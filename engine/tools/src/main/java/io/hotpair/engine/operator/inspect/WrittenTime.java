@@ -38,7 +38,7 @@ final class WrittenTime {
   /** FIX's UTCTimestamp, perhaps with its tag, and the zone of a TZTimestamp. */
   private static final Pattern FIX =
       Pattern.compile(
-          "(?:\\d{2,5}=)?(?<date>\\d{8})-(?<time>\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d+)?)?) ?(?<zone>.*)");
+          "(?:\\d{2,5}=)?(?<date>\\d{8})-(?<time>\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d+)?)?) ?(?<zone>.*?)[|\\x01]?");
 
   /** Java's ZonedDateTime, JavaScript and Go name the zone again after the offset. */
   private static final Pattern ZONE_AFTER_OFFSET =
@@ -127,7 +127,7 @@ final class WrittenTime {
     if (!List.of(10, 13, 16).contains(whole.length())
         || DATE_LIKE_NUMBER.matcher(whole).matches()) {
       throw new DateTimeException(
-          "is a number with no clear unit, or counts from midnight, as in ITCH. "
+          "is a date without a time, a number with no clear unit, or counts from midnight, as in ITCH. "
               + EXAMPLE
               + ", or as @SECONDS since 1970");
     }
