@@ -4,6 +4,7 @@ import java.time.DateTimeException;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.zone.ZoneRulesException;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -133,7 +134,8 @@ public record GatewayOptions(
           "fix.day.end is "
               + value
               + ": it must be a time in UTC, such as 22:00, or a time and a zone, such as 17:00"
-              + " America/New_York. A zone's name is case-sensitive, and is no abbreviation",
+              + " America/New_York"
+              + (e instanceof ZoneRulesException ? ". This zone is unknown" : ""),
           e);
     }
   }
