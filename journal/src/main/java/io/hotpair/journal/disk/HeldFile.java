@@ -36,6 +36,10 @@ public final class HeldFile implements AutoCloseable {
     return isDeleted(file);
   }
 
+  public long length() throws IOException {
+    return content.length();
+  }
+
   public Path path() {
     return file.toPath();
   }

@@ -342,17 +342,25 @@ public final class ChronicleJournal implements SegmentedJournal {
 
   @Override
   public boolean rewriteDeleted() throws IOException {
+    return rewriteDeleted(true);
+  }
+
+  @Override
+  public boolean rewriteDeletedFinally() throws IOException {
+    return rewriteDeleted(false);
+  }
+
+  private boolean rewriteDeleted(boolean keepsReserve) throws IOException {
     synchronized (held) {
       if (isReleased) {
         return false;
       }
       JournalException suspected = corrupt.within(this);
       boolean isAnyDeleted = directory.rewriteDeleted();
-      isAnyDeleted |= held.rewriteDeleted(suspected != null);
-      if (!held.wasComplete()) {
-        corrupt.onTruncated(0); // a cursor may have missed the files, and finds real damage again
-      }
-      isCorruptionConfirmed = suspected != null && held.wasComplete();
+      isAnyDeleted |= held.rewriteDeleted(suspected != null || !keepsReserve, keepsReserve);
+      // A cursor may have missed those files, and finds real damage again.
+      corrupt.onTruncated(held.firstIncomplete() - 1);
+      isCorruptionConfirmed = suspected != null && corrupt.within(this) != null;
       return isAnyDeleted;
     }
   }

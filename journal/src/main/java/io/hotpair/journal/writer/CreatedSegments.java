@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
@@ -20,6 +21,9 @@ final class CreatedSegments implements AutoCloseable {
 
   /** The header, the mark, and Chronicle's data and metadata. */
   private static final int FILES = 4;
+
+  private static final Pattern MISSING =
+      Pattern.compile("No such file|has 0 data files|is missing");
 
   private final Volume volume;
   private final Map<SegmentId, HeldSegment> waiting = new ConcurrentHashMap<>();
@@ -57,7 +61,7 @@ final class CreatedSegments implements AutoCloseable {
             .anyMatch(
                 cause ->
                     cause instanceof NoSuchFileException
-                        || String.valueOf(cause.getMessage()).contains("No such file"));
+                        || MISSING.matcher(String.valueOf(cause.getMessage())).find());
   }
 
   void restoreParent(Path directory) throws IOException {

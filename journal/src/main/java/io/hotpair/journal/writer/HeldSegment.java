@@ -52,6 +52,15 @@ final class HeldSegment implements AutoCloseable {
     return file.toString().endsWith(".cq4");
   }
 
+  /** Returns an upper bound on the disk space of a copy. */
+  long length() throws IOException {
+    long length = 0;
+    for (HeldFile file : files) {
+      length += file.length();
+    }
+    return length;
+  }
+
   int fileCount() {
     return files.size();
   }

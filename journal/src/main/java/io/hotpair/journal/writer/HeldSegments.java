@@ -34,9 +34,18 @@ final class HeldSegments implements AutoCloseable {
   /** A journal that is kept has thousands of segments. */
   private static final int MAX_HELD = 1024;
 
-  /** Each segment takes four descriptors, so a log may use an eighth of the process's. */
-  private static final int DESCRIPTORS_PER_SEGMENT = 32;
+  private static final int MIN_HELD = 4;
 
+  /** The process's descriptors that are left to its clients. */
+  private static final int RESERVED_DESCRIPTORS = 1024;
+
+  /**
+   * Each segment takes four descriptors, so a log may use 1/32 of the others. A process can have
+   * many logs.
+   */
+  private static final int DESCRIPTORS_PER_SEGMENT = 128;
+
+  private static final long NONE = Long.MAX_VALUE;
   private static final int CHECKS_PER_FULL_CHECK = 50;
 
   private final SegmentStore store;
@@ -51,7 +60,7 @@ final class HeldSegments implements AutoCloseable {
   private SegmentMap followed;
   private SegmentId lost;
   private int checks;
-  private boolean wasComplete;
+  private long firstIncomplete = NONE;
 
   HeldSegments(
       SegmentStore store, WritableSegments segments, RollPlan rollPlan, LongSupplier lastSequence) {
@@ -67,10 +76,13 @@ final class HeldSegments implements AutoCloseable {
       Matcher files =
           Pattern.compile("Max open files +(\\d{1,9})")
               .matcher(Files.readString(Path.of("/proc/self/limits")));
-      int allowed = files.find() ? Integer.parseInt(files.group(1)) / DESCRIPTORS_PER_SEGMENT : 0;
-      return Math.max(RECENT, Math.min(MAX_HELD, allowed));
+      int allowed =
+          files.find()
+              ? (Integer.parseInt(files.group(1)) - RESERVED_DESCRIPTORS) / DESCRIPTORS_PER_SEGMENT
+              : 0;
+      return Math.max(MIN_HELD, Math.min(MAX_HELD, allowed));
     } catch (IOException e) {
-      return RECENT;
+      return MIN_HELD;
     }
   }
 
@@ -78,37 +90,40 @@ final class HeldSegments implements AutoCloseable {
    * Writes deleted files again, and returns whether there were any.
    *
    * @param isThorough whether to check the older segments now.
+   * @param keepsReserve whether to fail rather than use the free space that the journal needs.
    */
-  boolean rewriteDeleted(boolean isThorough) throws IOException {
+  boolean rewriteDeleted(boolean isThorough, boolean keepsReserve) throws IOException {
     limit = limit == 0 ? limit() : limit;
     segments.created().startHolding();
     SegmentMap map = segments.map();
-    boolean isFull = ++checks % CHECKS_PER_FULL_CHECK == 0 || isThorough || !wasComplete;
-    wasComplete = false;
+    boolean isFull = ++checks % CHECKS_PER_FULL_CHECK == 0 || isThorough || firstIncomplete != NONE;
+    firstIncomplete = NONE;
     if (map != followed || isFull) {
       follow(map);
     }
     boolean isAnyDeleted = false;
-    boolean isAnyIncomplete = false;
-    for (int i = 0; i < held.size() && (i < RECENT || isFull || isAnyIncomplete); i++) {
+
+    for (int i = 0; i < held.size() && (i < RECENT || isFull || firstIncomplete != NONE); i++) {
       HeldSegment segment = held.get(i);
       if (segment.lacksFile() || segment.isDetached()) {
-        isAnyIncomplete = true;
-        isAnyDeleted |= rewrite(segment);
+        firstIncomplete = segment.id.firstSequence();
+        isAnyDeleted |= rewrite(segment, keepsReserve);
       }
     }
-    wasComplete = !isAnyIncomplete;
+
     return isAnyDeleted;
   }
 
-  /** Returns whether the last check has found every record in a file that has its name. */
-  boolean wasComplete() {
-    return wasComplete;
+  /**
+   * Returns the record from which the last check has found files missing or stale, or {@link
+   * Long#MAX_VALUE}.
+   */
+  long firstIncomplete() {
+    return firstIncomplete;
   }
 
-  /** The journal removes a segment from its map first, and then deletes it under this lock. */
-  private boolean rewrite(HeldSegment segment) throws IOException {
-    segments.removalLock().lock();
+  private boolean rewrite(HeldSegment segment, boolean keepsReserve) throws IOException {
+    segments.rewritingLock().lock();
     try {
       SegmentMap map = segments.map();
       if (!map.effective().contains(segment.id)) {
@@ -116,13 +131,17 @@ final class HeldSegments implements AutoCloseable {
       }
       boolean isDeleted = segment.lacksFile();
       boolean isActive = segment.id.equals(map.last());
+      if (keepsReserve
+          && !segments.space().has(isActive ? segments.appender().position() : segment.length())) {
+        throw new IOException("a copy would use up the disk's reserve, so free some space");
+      }
       if (isActive) {
         rollPlan.request(); // a mapped file cannot be replaced
       }
       segment.rewrite(lastSequence.getAsLong(), isActive, () -> endOf(segment.id));
       return isDeleted;
     } finally {
-      segments.removalLock().unlock();
+      segments.rewritingLock().unlock();
     }
   }
 

@@ -44,6 +44,14 @@ public interface SegmentedJournal extends Journal {
     return false;
   }
 
+  /**
+   * Like {@link #rewriteDeleted}, but may use up the disk's reserve. Call this just before {@link
+   * #close}.
+   */
+  default boolean rewriteDeletedFinally() throws IOException {
+    return rewriteDeleted();
+  }
+
   /** Returns a deleted segment that {@link #rewriteDeleted} cannot restore, or null. */
   default Path lostSegment() {
     return null;

@@ -49,6 +49,7 @@ public final class WritableSegments implements AutoCloseable {
   private final AtomicReference<List<Unforced>> unforced = new AtomicReference<>(List.of());
   private final Queue<AutoCloseable> left = new ConcurrentLinkedQueue<>();
   private final ReentrantLock removal = new ReentrantLock();
+  private final ReentrantLock rewriting = new ReentrantLock();
   private final ReadWriteLock opening = new ReentrantReadWriteLock();
   private volatile boolean isRemovalDue;
   private volatile boolean isMaintained;
@@ -230,7 +231,13 @@ public final class WritableSegments implements AutoCloseable {
       return; // nothing is due, or another thread is removing segments
     }
     try {
-      removeSupersededLocked();
+      if (rewriting.tryLock()) {
+        try {
+          removeSupersededLocked();
+        } finally {
+          rewriting.unlock();
+        }
+      }
     } finally {
       removal.unlock();
     }
@@ -381,12 +388,17 @@ public final class WritableSegments implements AutoCloseable {
       List<SegmentId> gone = map.get().segmentsUpTo(upToSequence);
       if (!gone.isEmpty()) {
         forceBefore(); // an archived segment must be complete on disk
-        // Remove superseded segments first. Pruning the segment that supersedes them would revive
-        // them.
-        removeSupersededLocked();
-        // Update the map first, so that a cursor that finds a segment missing also sees a changed
-        // map.
-        map.updateAndGet(now -> now.without(gone));
+        rewriting.lock();
+        try {
+          // Remove superseded segments first. Pruning the segment that supersedes them would revive
+          // them.
+          removeSupersededLocked();
+          // Update the map first, so that a cursor that finds a segment missing also sees a changed
+          // map.
+          map.updateAndGet(now -> now.without(gone));
+        } finally {
+          rewriting.unlock();
+        }
         awaitOpeningCursors();
         pruner.dispose(gone);
       }
@@ -414,9 +426,12 @@ public final class WritableSegments implements AutoCloseable {
     appender.force(lastSequence);
   }
 
-  /** Returns the lock under which segments are deleted. The owner thread never waits for it. */
-  Lock removalLock() {
-    return removal;
+  /**
+   * Returns the lock that keeps the map's segments from being removed. Neither the owner thread nor
+   * a copy to the archive delays it.
+   */
+  Lock rewritingLock() {
+    return rewriting;
   }
 
   /** Returns the current segment map. Thread-safe. */

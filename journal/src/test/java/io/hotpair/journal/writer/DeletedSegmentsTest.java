@@ -103,6 +103,20 @@ class DeletedSegmentsTest {
   }
 
   @Test
+  void shouldSpendTheReserveOnlyBeforeItCloses() throws IOException {
+    append(1, 25);
+    journal.close();
+    long reserve = directory.toFile().getUsableSpace() - (256 << 20);
+    journal = ChronicleJournal.open(context().blockBytes(1 << 30).minFreeBytes(reserve));
+    append(1, 11); // a full segment of a gigabyte, though sparse
+    journal.rewriteDeleted();
+    TestFiles.delete(directory);
+    assertThrows(IOException.class, journal::rewriteDeleted);
+    assertTrue(journal.rewriteDeletedFinally());
+    assertReopensWith(1, 36);
+  }
+
+  @Test
   void shouldNotTakeADeletionForCorruption() throws IOException {
     append(1, 15);
     journal.rewriteDeleted();

@@ -178,7 +178,7 @@ public final class SnapshotStore {
     look();
   }
 
-  void moveTo(Path otherDirectory, Entry entry) throws IOException {
+  synchronized void moveTo(Path otherDirectory, Entry entry) throws IOException {
     disk.rename(
         entry.path(), otherDirectory.resolve(path(entry.sequence(), entry.epoch()).getFileName()));
     look();
@@ -388,7 +388,7 @@ public final class SnapshotStore {
     return directory.resolve("s" + sequence + "-e" + epoch);
   }
 
-  public void delete(Entry entry) {
+  public synchronized void delete(Entry entry) {
     try {
       disk.delete(entry.path());
     } catch (IOException e) {

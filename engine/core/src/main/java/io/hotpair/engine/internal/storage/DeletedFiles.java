@@ -6,6 +6,8 @@ import io.hotpair.journal.disk.Shortage;
 import io.hotpair.journal.writer.SegmentedJournal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.Agent;
 
@@ -50,7 +52,7 @@ public final class DeletedFiles implements Agent {
       return 0;
     }
     try {
-      rewrite();
+      rewrite(false);
       isFailing = false;
       Path lost = null;
       for (SegmentedJournal each : files.logs()) {
@@ -63,7 +65,9 @@ public final class DeletedFiles implements Agent {
       }
     } catch (IOException | RuntimeException e) {
       if (!Thread.currentThread().isInterrupted()) { // An interrupt means shutdown.
-        raiseMissing(e.getMessage() + Shortage.explain(directory, e));
+        if (!isFailing) { // Another text would restart the notice's grace period.
+          raiseMissing(e.getMessage() + Shortage.explain(directory, e));
+        }
         retryNs = System.nanoTime() + (isFailing ? RETRY_NS : 0);
         isFailing = true;
       }
@@ -71,12 +75,20 @@ public final class DeletedFiles implements Agent {
     return 0;
   }
 
-  /** The records come first. The other files would vouch for a journal that is not there. */
-  private void rewrite() throws IOException {
+  /** One log's failure must not hold the other up. */
+  private void rewrite(boolean isLast) throws IOException {
+    List<IOException> failures = new ArrayList<>();
     for (SegmentedJournal each : files.logs()) {
-      onChecked(each.rewriteDeleted());
+      try {
+        onChecked(isLast ? each.rewriteDeletedFinally() : each.rewriteDeleted());
+      } catch (IOException | RuntimeException e) {
+        failures.add(new IOException(e.getMessage(), e));
+      }
     }
     onChecked(snapshots.rewriteDeleted());
+    if (!failures.isEmpty()) {
+      throw failures.get(0); // the other files would vouch for records that are not there
+    }
     onChecked(view.rewriteDeleted());
     onChecked(membership.rewriteDeleted());
   }
@@ -114,7 +126,7 @@ public final class DeletedFiles implements Agent {
   public void finish() {
     for (int attempt = 0; attempt < LAST_ATTEMPTS; attempt++) {
       try {
-        rewrite();
+        rewrite(true);
         break;
       } catch (IOException | RuntimeException e) {
         raiseMissing(e.getMessage());

@@ -46,11 +46,13 @@ final class HeldSnapshots implements AutoCloseable {
 
   private boolean rewrite(HeldFile file) throws IOException {
     Path draft = file.writeDraft(store.directory());
-    if (!store.newest().equals(followed)) {
-      Files.delete(draft); // the node itself has removed or replaced the snapshot
-      return false;
+    synchronized (store) { // the store moves and deletes snapshots under this lock
+      if (!store.newest().equals(followed)) {
+        Files.delete(draft); // the node itself has removed or replaced the snapshot
+        return false;
+      }
+      file.install(draft);
     }
-    file.install(draft);
     file.holdCopy();
     return true;
   }
