@@ -60,7 +60,7 @@
       <validValue name="OUTPUTS_GONE" description="Sent to a subscriber. clientSequence is the number of the oldest output that this node retains. From version 8, sequence is the epoch of the output before it.">11</validValue>
       <validValue name="OUTPUTS_REFUSED" description="The subscription is refused. The payload is the reason in UTF-8. From version 8, clientSequence is the first output that is known to differ, or 0.">12</validValue>
       <validValue name="QUERY_ANSWERED" description="The response to a query. clientSequence is the query's number, and sequence identifies the state that was read.">13</validValue>
-      <validValue name="QUERY_REFUSED" description="The query is refused. The payload is the reason in UTF-8.">14</validValue>
+      <validValue name="QUERY_REFUSED" description="The query is refused. The payload is the reason in UTF-8. With clientSequence 0, which earlier builds ignore, a node of a cluster with sites announces its timeline instead: the payload is a timelineIds, and sequence is the last record before that timeline.">14</validValue>
       <validValue name="SESSION_NAME" sinceVersion="5" description="The response to SessionName, or to a fenced session. The payload is a NameReply (record.xml). clientSequence is the name's first generation, or 0 if that is unknown.">15</validValue>
       <validValue name="OUTPUT_PACK" sinceVersion="5" description="Consecutive outputs for a subscriber. The payload is an output pack (docs/formats.md).">16</validValue>
       <validValue name="CHECKSUMS" sinceVersion="7" description="The response to an Offer with the number -1. The payload is the CRC-32 (uint32) of each of the name's latest operations, from clientSequence on.">17</validValue>
@@ -128,7 +128,7 @@
     <group name="members" id="20" dimensionType="groupSizeEncoding">
       <field name="memberId" id="21" type="int32"/>
       <field name="incarnation" id="22" type="int64"/>
-      <field name="place" id="23" type="uint8" description="The low two bits are 0 for a member, 1 for a member of an earlier view that may still be needed, and 2 for a registered process. Flag 4 means that the volume can be mounted on only one host at a time. Flag 8 means that the storage identity is known."/>
+      <field name="place" id="23" type="uint8" description="The low two bits are 0 for a member, 1 for a member of an earlier view that may still be needed, and 2 for a registered process. Flag 4 means that the volume can be mounted on only one host at a time. Flag 8 means that the storage identity is known. The low bits 3 mark the site state: bits 4 and 5 are 1 for a switch, 2 for its reversal and 3 for a handover, memberId is the primary at the start of the switch, and incarnation is the round trip in nanoseconds."/>
       <field name="machine" id="24" type="int64" description="A hash of the machine id. The boot and address fields are hashes too."/>
       <field name="boot" id="25" type="int64"/>
       <field name="address" id="26" type="int64"/>
@@ -439,5 +439,12 @@
   <sbe:message name="Forced" id="10794" sinceVersion="9" description="Node to all nodes, on the catch-up stream, from rules version 10: the process has forced durability, and commits only what the primary has acked.">
     <field name="nodeId" id="1" type="int32"/>
     <field name="incarnation" id="2" type="int64"/>
+  </sbe:message>
+<sbe:message name="SiteReport" id="11051" sinceVersion="9" description="Node to watchdogs, in a cluster with sites: what the plans of a site switch and a promotion need.">
+    <field name="nodeId" id="1" type="int32"/>
+    <field name="lastEpoch" id="2" type="int64" description="This field and the next identify the last record in the node's journal."/>
+    <field name="lastSequence" id="3" type="int64"/>
+    <field name="timestampNs" id="4" type="int64" description="That record's timestamp, or 0 if it is not given."/>
+    <field name="roundTripNs" id="5" type="int64" description="An inactive node's shortest recent round trip to the primary, or 0."/>
   </sbe:message>
 </sbe:messageSchema>

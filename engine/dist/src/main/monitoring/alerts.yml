@@ -124,6 +124,21 @@ groups:
           summary: "{{ or $labels.exported_cluster $labels.cluster }}: a link has stopped, so this component receives no input from that source"
           action: Run 'hotpair status' on this component's hosts. The notice LINK_STOPPED names the link and the cause.
           page: docs/paged/link-stopped.md
+      - alert: HotpairSiteBehind
+        expr: max by (cluster, exported_cluster, site) (hotpair_site_lag_seconds) > 10
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ or $labels.exported_cluster $labels.cluster }}: site {{ $labels.site }} is {{ $value | humanizeDuration }} behind, which a disaster would lose"
+          action: Run 'hotpair status' on that site's hosts, and check the network between the sites.
+      # An idle cluster has no lag, even if its other site is down.
+      - alert: HotpairInactiveNodeMissing
+        expr: group by (cluster, exported_cluster) (hotpair_notice{code="INACTIVE_NODE_MISSING"})
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ or $labels.exported_cluster $labels.cluster }}: a node of the inactive site is down or cut off"
+          action: Run 'hotpair status' on the active watchdog's host to see which, and start it.
       - alert: HotpairDiskHangs
         expr: hotpair_disk_wait_seconds > 1
         for: 5s

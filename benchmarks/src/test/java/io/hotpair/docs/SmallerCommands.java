@@ -38,6 +38,7 @@ final class SmallerCommands {
           ".* bench hosts .*", // HostsIT
           ".* status --system FILE", // runs in system.md, with a file's name
           ".* drill --restore", // RestoreDrillIT
+          ".* (drill --sites|switch --to) .*", // need two sites: SitesIT
           ".* skip .*", // needs a failed service
           ".* --breaks", // takes minutes; InjectedBugsTest
           ".* (soak|matrix) .*", // take minutes; FaultMatrixIT

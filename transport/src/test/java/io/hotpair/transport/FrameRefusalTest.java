@@ -26,6 +26,7 @@ import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import io.hotpair.transport.sbe.PauseEncoder;
 import io.hotpair.transport.sbe.PrepareDecoder;
 import io.hotpair.transport.sbe.PromiseDecoder;
+import io.hotpair.transport.sbe.SiteReportDecoder;
 import io.hotpair.transport.sbe.SpeaksDecoder;
 import io.hotpair.transport.sbe.ViewDecoder;
 import io.hotpair.transport.sbe.WelcomeDecoder;
@@ -350,6 +351,11 @@ class FrameRefusalTest {
     @Override
     public void onPromise(PromiseDecoder promise) {
       hear(promise.registerId(), promise.keptLength());
+    }
+
+    @Override
+    public void onSiteReport(SiteReportDecoder report) {
+      hear(report.nodeId(), report.lastSequence());
     }
 
     @Override

@@ -69,7 +69,8 @@ public final class FixTargets {
       LogonRequest logon = LogonRequest.parse(body, 0, input.length);
       logon.sequence();
       logon.heartbeatSeconds();
-      requireNoPassword(logon.text(), logon.text().capacity());
+      DirectBuffer text = logon.text(TradingDays.endingAt(0));
+      requireNoPassword(text, text.capacity());
       return true;
     } catch (ProtocolException e) {
       return false;

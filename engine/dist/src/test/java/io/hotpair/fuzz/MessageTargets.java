@@ -14,6 +14,7 @@ import io.hotpair.engine.kernel.model.ProcessRegistration;
 import io.hotpair.engine.kernel.model.Promise;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.RegistrationResponse;
+import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.SkipRow;
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.model.StoredView;
@@ -80,6 +81,8 @@ import io.hotpair.transport.sbe.SessionCheckEncoder;
 import io.hotpair.transport.sbe.SessionCloseEncoder;
 import io.hotpair.transport.sbe.SessionNameEncoder;
 import io.hotpair.transport.sbe.SessionOpenEncoder;
+import io.hotpair.transport.sbe.SiteReportDecoder;
+import io.hotpair.transport.sbe.SiteReportEncoder;
 import io.hotpair.transport.sbe.SnapshotChunkEncoder;
 import io.hotpair.transport.sbe.SpeaksDecoder;
 import io.hotpair.transport.sbe.SpeaksEncoder;
@@ -114,7 +117,8 @@ public final class MessageTargets {
           -1,
           4,
           Timeline.ROOT,
-          0);
+          0,
+          SiteState.STEADY);
 
   private static final int ROOM = 1_024;
   private static final String CHANNEL = "aeron:udp?endpoint=127.0.0.1:20000";
@@ -331,6 +335,11 @@ public final class MessageTargets {
             e -> e.oldestWire(4).newestWire(4)));
     seeds.add(
         encode(
+            new SiteReportEncoder()::wrapAndApplyHeader,
+            SiteReportEncoder::limit,
+            e -> e.nodeId(1).lastSequence(9)));
+    seeds.add(
+        encode(
             new PrepareEncoder()::wrapAndApplyHeader,
             PrepareEncoder::limit,
             e -> e.clusterName("pair")));
@@ -504,6 +513,11 @@ public final class MessageTargets {
     @Override
     public void onPromise(PromiseDecoder promise) {
       take(PromiseFrame.decode(promise));
+    }
+
+    @Override
+    public void onSiteReport(SiteReportDecoder report) {
+      take(report.roundTripNs());
     }
 
     @Override

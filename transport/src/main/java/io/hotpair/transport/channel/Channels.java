@@ -4,6 +4,7 @@ import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
 import io.hotpair.transport.TransportException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -130,7 +131,7 @@ public final class Channels {
 
   /** Returns the publication on which a client sends queries to a single observer. */
   public ChannelSpec observerPublication(int observerId) {
-    if (!topology.observerIds().contains(observerId)) {
+    if (!topology.queriedIds().contains(observerId)) {
       throw new TransportException(
           "node " + observerId + " is not among the observers " + topology.observerIds());
     }
@@ -263,6 +264,9 @@ public final class Channels {
   private List<Integer> others(StreamKind kind, int from) {
     List<Integer> processes = receivers(kind);
     processes.remove(Integer.valueOf(from));
+    processes.sort(
+        Comparator.comparing(
+            id -> topology.isDistant(from, id))); // each send delays the later ones
     return processes;
   }
 

@@ -77,6 +77,7 @@ public final class Topology {
   private final SortedMap<Integer, String> observers;
   private final List<InetSocketAddress> watchdogs;
   private final int ownWatchdog;
+  private final long firstSite;
 
   Topology(TopologyBuilder builder) {
     mode = builder.mode;
@@ -91,6 +92,7 @@ public final class Topology {
     observers = new TreeMap<>(builder.observers);
     watchdogs = builder.watchdogs();
     ownWatchdog = builder.ownWatchdog;
+    firstSite = builder.firstSite;
   }
 
   /** Returns a builder that has defaults for everything except the nodes. */
@@ -157,6 +159,21 @@ public final class Topology {
    */
   public SortedSet<Integer> observerIds() {
     return new TreeSet<>(observers.keySet());
+  }
+
+  /**
+   * Returns the ids that a client can send its queries to: the observers, and with sites also the
+   * nodes.
+   */
+  public SortedSet<Integer> queriedIds() {
+    return firstSite == 0 ? observerIds() : followerIds();
+  }
+
+  /** Returns whether two nodes are in different sites. */
+  boolean isDistant(int nodeId, int otherId) {
+    return nodes.containsKey(nodeId)
+        && nodes.containsKey(otherId)
+        && ((firstSite >>> nodeId ^ firstSite >>> otherId) & 1) != 0;
   }
 
   /** Returns the ids of all nodes and observers. */

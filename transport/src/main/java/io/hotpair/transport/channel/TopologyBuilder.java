@@ -28,6 +28,7 @@ public final class TopologyBuilder {
   final Map<Integer, String> nodes = new TreeMap<>();
   final Map<Integer, String> observers = new TreeMap<>();
   int ownWatchdog;
+  long firstSite;
   private List<InetSocketAddress> watchdogs = List.of();
   private String watchdogHost = "127.0.0.1";
 
@@ -140,6 +141,15 @@ public final class TopologyBuilder {
    */
   public TopologyBuilder observer(int nodeId, String host) {
     return add(observers, nodeId, host);
+  }
+
+  /**
+   * Sets the nodes of the first of two sites, with one bit per node id. A node sends to its own
+   * site first.
+   */
+  public TopologyBuilder firstSite(long nodeIds) {
+    firstSite = nodeIds;
+    return this;
   }
 
   private TopologyBuilder add(Map<Integer, String> role, int nodeId, String host) {

@@ -18,6 +18,7 @@ import io.hotpair.transport.sbe.OutputsRequestDecoder;
 import io.hotpair.transport.sbe.PrepareDecoder;
 import io.hotpair.transport.sbe.PromiseDecoder;
 import io.hotpair.transport.sbe.ReadyDecoder;
+import io.hotpair.transport.sbe.SiteReportDecoder;
 import io.hotpair.transport.sbe.SnapshotRequestDecoder;
 import io.hotpair.transport.sbe.SpeaksDecoder;
 import io.hotpair.transport.sbe.StoppedDecoder;
@@ -55,6 +56,7 @@ public final class ControlAdapter implements FragmentHandler {
   private final PrepareDecoder prepare = new PrepareDecoder();
   private final PromiseDecoder promise = new PromiseDecoder();
   private final SpeaksDecoder speaks = new SpeaksDecoder();
+  private final SiteReportDecoder siteReport = new SiteReportDecoder();
 
   /**
    * Creates an adapter.
@@ -111,6 +113,7 @@ public final class ControlAdapter implements FragmentHandler {
       case PrepareDecoder.TEMPLATE_ID -> onPrepare(buffer, offset, length);
       case PromiseDecoder.TEMPLATE_ID -> onPromise(buffer, offset, length);
       case SpeaksDecoder.TEMPLATE_ID -> onSpeaks(buffer, offset, length);
+      case SiteReportDecoder.TEMPLATE_ID -> onSiteReport(buffer, offset, length);
       case AdmitRequestDecoder.TEMPLATE_ID ->
           onPeerMessage(templateId, buffer, offset, length, AdmitRequestDecoder.BLOCK_LENGTH);
       case AlignRequestDecoder.TEMPLATE_ID ->
@@ -263,6 +266,16 @@ public final class ControlAdapter implements FragmentHandler {
       speaks.wrap(buffer, offset + FrameCheck.HEADER_LENGTH, check.blockLength(), check.version());
       if (isSpeaker(speaks.speakerId())) {
         handler.onSpeaks(speaks);
+      }
+    }
+  }
+
+  private void onSiteReport(DirectBuffer buffer, int offset, int length) {
+    if (check.block(length, SiteReportDecoder.BLOCK_LENGTH)) {
+      siteReport.wrap(
+          buffer, offset + FrameCheck.HEADER_LENGTH, check.blockLength(), check.version());
+      if (check.node(siteReport.nodeId())) {
+        handler.onSiteReport(siteReport);
       }
     }
   }

@@ -4,6 +4,7 @@ import io.hotpair.transport.sbe.HeartbeatDecoder;
 import io.hotpair.transport.sbe.JoinDecoder;
 import io.hotpair.transport.sbe.PrepareDecoder;
 import io.hotpair.transport.sbe.PromiseDecoder;
+import io.hotpair.transport.sbe.SiteReportDecoder;
 import io.hotpair.transport.sbe.SpeaksDecoder;
 import io.hotpair.transport.sbe.ViewDecoder;
 import io.hotpair.transport.sbe.WelcomeDecoder;
@@ -89,4 +90,7 @@ public interface ControlHandler {
    * @param offset the offset of the first field, after the header.
    */
   default void onPeerMessage(int templateId, DirectBuffer buffer, int offset) {}
+
+  /** Handles what a node reports in a cluster with sites. */
+  default void onSiteReport(SiteReportDecoder report) {}
 }

@@ -9,6 +9,7 @@ import io.hotpair.transport.sbe.JoinEncoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import io.hotpair.transport.sbe.PrepareEncoder;
 import io.hotpair.transport.sbe.PromiseEncoder;
+import io.hotpair.transport.sbe.SiteReportEncoder;
 import io.hotpair.transport.sbe.SpeaksEncoder;
 import io.hotpair.transport.sbe.ViewEncoder;
 import io.hotpair.transport.sbe.WelcomeEncoder;
@@ -44,6 +45,7 @@ public final class ControlPublisher implements AutoCloseable {
   private final AckEncoder ack = new AckEncoder();
   private final ViewEncoder view = new ViewEncoder();
   private final SpeaksEncoder speaks = new SpeaksEncoder();
+  private final SiteReportEncoder siteReport = new SiteReportEncoder();
   private final JoinEncoder join = new JoinEncoder();
   private final WelcomeEncoder welcome = new WelcomeEncoder();
   private final PrepareEncoder prepare = new PrepareEncoder();
@@ -118,6 +120,15 @@ public final class ControlPublisher implements AutoCloseable {
   }
 
   /**
+   * Begins a SiteReport message and returns its encoder. Set all fields before calling {@link
+   * #send}.
+   */
+  public SiteReportEncoder beginSiteReport() {
+    begunTemplateId = SiteReportEncoder.TEMPLATE_ID;
+    return siteReport.wrapAndApplyHeader(buffer, 0, header);
+  }
+
+  /**
    * Sends the most recently begun message. Calling this again resends the message, provided that no
    * other message was begun or sent in between.
    *
@@ -133,6 +144,7 @@ public final class ControlPublisher implements AutoCloseable {
           case PrepareEncoder.TEMPLATE_ID -> prepare.encodedLength();
           case PromiseEncoder.TEMPLATE_ID -> promise.encodedLength();
           case SpeaksEncoder.TEMPLATE_ID -> speaks.encodedLength();
+          case SiteReportEncoder.TEMPLATE_ID -> siteReport.encodedLength();
           default -> throw new IllegalStateException("no message was begun");
         });
   }

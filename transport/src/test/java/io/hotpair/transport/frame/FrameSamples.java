@@ -27,6 +27,7 @@ import io.hotpair.transport.sbe.SessionCheckEncoder;
 import io.hotpair.transport.sbe.SessionCloseEncoder;
 import io.hotpair.transport.sbe.SessionNameEncoder;
 import io.hotpair.transport.sbe.SessionOpenEncoder;
+import io.hotpair.transport.sbe.SiteReportEncoder;
 import io.hotpair.transport.sbe.SnapshotChunkEncoder;
 import io.hotpair.transport.sbe.SnapshotRequestEncoder;
 import io.hotpair.transport.sbe.SpeaksEncoder;
@@ -185,6 +186,9 @@ public final class FrameSamples {
     SpeaksEncoder speaks = new SpeaksEncoder().wrapAndApplyHeader(buffer, 0, header);
     speaks.speakerId(33).incarnation(0).oldestWire(4).newestWire(5);
     keep("Speaks", buffer, speaks.encodedLength());
+    SiteReportEncoder site = new SiteReportEncoder().wrapAndApplyHeader(buffer, 0, header);
+    site.nodeId(1).lastEpoch(3).lastSequence(9).timestampNs(5).roundTripNs(30);
+    keep("SiteReport", buffer, site.encodedLength());
   }
 
   private void requests() {

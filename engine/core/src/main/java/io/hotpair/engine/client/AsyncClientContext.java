@@ -2,6 +2,7 @@ package io.hotpair.engine.client;
 
 import io.hotpair.engine.JvmOptions;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.kernel.client.TimelineFilter;
 import java.util.Objects;
 import java.util.function.Function;
 import org.agrona.ErrorHandler;
@@ -14,6 +15,7 @@ public final class AsyncClientContext {
   Settings settings = Settings.defaults();
   @Nullable String sessionName;
   @Nullable ClientDriver driver;
+  final TimelineFilter.Newest timelines = new TimelineFilter.Newest();
   @Nullable Function<Response, @Nullable String> requestIdOf;
   int maxPending = 8192;
   ErrorHandler errorHandler = error -> System.err.println("hotpair client: " + error.getMessage());

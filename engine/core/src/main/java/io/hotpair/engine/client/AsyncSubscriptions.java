@@ -1,6 +1,7 @@
 package io.hotpair.engine.client;
 
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.kernel.client.TimelineFilter;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.agrona.ErrorHandler;
@@ -16,6 +17,7 @@ final class AsyncSubscriptions {
   private final OwnerClaim claim = OwnerClaim.now();
 
   private final Settings settings;
+  private final TimelineFilter.Newest timelines;
   private final @Nullable ClientDriver driver;
   private final ErrorHandler errors;
   private ClientStatus.@Nullable State finalState;
@@ -23,6 +25,7 @@ final class AsyncSubscriptions {
 
   AsyncSubscriptions(AsyncClientContext context, @Nullable ClientDriver driver) {
     settings = context.settings;
+    timelines = context.timelines;
     errors = ClientDriver.guarded(context.errorHandler);
     this.driver = driver;
   }
@@ -38,6 +41,7 @@ final class AsyncSubscriptions {
             .settings(settings)
             .driver(driver)
             .errorHandler(errors);
+    context.timelines = timelines;
     AsyncSubscription subscription =
         new AsyncSubscription(context.claim == null ? context.claim(claim) : context);
     subscription.start();

@@ -4,11 +4,13 @@ import io.hotpair.engine.JvmOptions;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.client.Deliveries;
+import io.hotpair.engine.internal.host.SiteSettings;
 import io.hotpair.engine.internal.host.TopologySettings;
 import io.hotpair.engine.kernel.client.ClientTimings;
 import io.hotpair.engine.kernel.client.ClusterPort;
 import io.hotpair.engine.kernel.client.SessionOptions;
 import io.hotpair.engine.kernel.client.Subscription;
+import io.hotpair.engine.kernel.client.TimelineFilter;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.engine.session.NameGate;
 import io.hotpair.engine.session.SessionName;
@@ -22,6 +24,7 @@ public final class ClientContext {
 
   Settings settings = Settings.defaults();
   ClientDriver driver;
+  TimelineFilter.Newest timelines = new TimelineFilter.Newest();
   OwnerClaim claim;
   AnswerListener listener;
   Runnable wakeUp = () -> {};
@@ -175,7 +178,8 @@ public final class ClientContext {
    * observer answers once it has applied every record that this client has seen. If the observer is
    * down or far behind, a node answers instead.
    *
-   * @param nodeId an id in {@code hotpair.observers}.
+   * @param nodeId an id in {@code hotpair.observers}, or a node in {@code hotpair.sites}, which
+   *     answers whether or not its site is active.
    */
   public ClientContext askObserver(int nodeId) {
     observerId = nodeId;
@@ -222,7 +226,8 @@ public final class ClientContext {
           "the owner, output number and output epoch must not be negative");
     }
     if (observerId != SessionOptions.NO_OBSERVER
-        && !TopologySettings.observersOf(settings).containsKey(observerId)) {
+        && !TopologySettings.observersOf(settings).containsKey(observerId)
+        && SiteSettings.of(settings).of(observerId) == null) {
       throw settings.refuse(
           Setting.OBSERVERS,
           "does not list observer " + observerId + ", which this client is set to query");

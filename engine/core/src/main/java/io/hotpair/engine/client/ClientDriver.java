@@ -11,6 +11,7 @@ import io.hotpair.engine.internal.threads.CallbackThreads;
 import io.hotpair.engine.internal.threads.CloseOnce;
 import io.hotpair.engine.internal.threads.Interrupts;
 import io.hotpair.engine.kernel.client.Reply;
+import io.hotpair.engine.kernel.client.TimelineFilter;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import java.util.HashSet;
@@ -52,6 +53,7 @@ public final class ClientDriver implements AutoCloseable {
   private final boolean isPolled;
 
   private final ClusterStreams streams;
+  private final TimelineFilter.Newest timelines;
 
   /**
    * The clients and subscribers that use the driver. The driver stops only when this set is empty,
@@ -60,13 +62,18 @@ public final class ClientDriver implements AutoCloseable {
   private final Set<Object> users = new HashSet<>();
 
   private ClientDriver(MediaDriverLauncher launcher, Object firstUser, boolean isPolled) {
-    this(launcher, firstUser, isPolled, launcher::close);
+    this(launcher, firstUser, isPolled, launcher::close, new TimelineFilter.Newest());
   }
 
   private ClientDriver(
-      MediaDriverLauncher launcher, Object firstUser, boolean isPolled, Runnable stop) {
+      MediaDriverLauncher launcher,
+      Object firstUser,
+      boolean isPolled,
+      Runnable stop,
+      TimelineFilter.Newest timelines) {
+    this.timelines = timelines;
     this.isPolled = isPolled;
-    streams = new ClusterStreams(launcher, isPolled);
+    streams = new ClusterStreams(launcher, isPolled, timelines);
     this.stop = stop;
     this.launcher = launcher;
     users.add(firstUser == null ? this : firstUser);
@@ -126,10 +133,18 @@ public final class ClientDriver implements AutoCloseable {
 
   /**
    * Adds a client or subscriber to the given driver, or starts a private driver if none is given.
+   *
+   * @param timelines for a private driver, what the user's earlier connections have heard (X2).
    */
-  static ClientDriver of(Object user, ClientDriver given, Host host, ErrorHandler errorHandler) {
+  static ClientDriver of(
+      Object user,
+      ClientDriver given,
+      Host host,
+      ErrorHandler errorHandler,
+      TimelineFilter.Newest timelines) {
     if (given == null) {
-      return new ClientDriver(host.driver().forClient(guarded(errorHandler)), user, false);
+      MediaDriverLauncher own = host.driver().forClient(guarded(errorHandler));
+      return new ClientDriver(own, user, false, own::close, timelines);
     }
     given.add(user);
     return given;
@@ -151,7 +166,7 @@ public final class ClientDriver implements AutoCloseable {
     }
     Object user = new Object();
     given.add(user);
-    return new ClientDriver(given.launcher, null, false, () -> given.remove(user));
+    return new ClientDriver(given.launcher, null, false, () -> given.remove(user), given.timelines);
   }
 
   /**

@@ -7,6 +7,7 @@ import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.threads.Interrupts;
 import io.hotpair.engine.kernel.client.Reply;
 import io.hotpair.engine.kernel.client.Silence;
+import io.hotpair.engine.kernel.client.TimelineFilter;
 import io.hotpair.engine.kernel.model.Lineage;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
@@ -38,7 +39,9 @@ public final class ClusterProbe implements AutoCloseable {
 
   private ClusterProbe(Settings settings, ClientDriver sharedDriver) {
     Host host = Host.ofClient(settings);
-    driver = ClientDriver.of(this, sharedDriver, host, Throwable::printStackTrace);
+    driver =
+        ClientDriver.of(
+            this, sharedDriver, host, Throwable::printStackTrace, new TimelineFilter.Newest());
     try {
       id = driver.launcher().newClientId();
       // The wire stays unbound, so that the probe also finds a restored or recreated cluster.

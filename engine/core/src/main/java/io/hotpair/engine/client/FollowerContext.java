@@ -3,6 +3,7 @@ package io.hotpair.engine.client;
 import io.hotpair.engine.JvmOptions;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.kernel.client.TimelineFilter;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -15,6 +16,7 @@ import org.agrona.ErrorHandler;
 public final class FollowerContext {
   Settings settings = Settings.defaults();
   ClientDriver driver;
+  TimelineFilter.Newest timelines = new TimelineFilter.Newest();
   String stream = "";
   long owner = ClientContext.NO_OWNER;
   OutputListener listener;

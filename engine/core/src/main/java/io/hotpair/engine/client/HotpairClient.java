@@ -86,7 +86,8 @@ public final class HotpairClient implements AutoCloseable {
     wakeUp = context.wakeUp;
     Host host = Host.ofClient(context.settings);
     idle = host.threads().idle().newStrategy();
-    usedDriver = ClientDriver.of(this, context.driver, host, context.errorHandler);
+    usedDriver =
+        ClientDriver.of(this, context.driver, host, context.errorHandler, context.timelines);
     try {
       long claimedNs = context.nextStartedNs(); // sessions may open in another order
       ClientWire port =

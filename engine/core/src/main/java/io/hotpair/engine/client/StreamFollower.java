@@ -68,7 +68,8 @@ public final class StreamFollower implements AutoCloseable {
             && positionFile.number() > context.lastNumber;
     long clusterId = isKept ? positionFile.clusterId() : context.lastClusterId;
     Host host = Host.ofClient(context.settings);
-    usedDriver = ClientDriver.of(this, context.driver, host, context.errorHandler);
+    usedDriver =
+        ClientDriver.of(this, context.driver, host, context.errorHandler, context.timelines);
     driver = usedDriver.launcher();
     Subscription.Request request =
         new Subscription.Request(driver.newClientId(), startedNs, context.owner, context.stream);

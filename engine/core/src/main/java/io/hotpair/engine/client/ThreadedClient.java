@@ -13,6 +13,7 @@ import io.hotpair.engine.internal.client.ErrorReports;
 import io.hotpair.engine.internal.client.Reconnector;
 import io.hotpair.engine.internal.threads.CloseOnce;
 import io.hotpair.engine.kernel.client.QueryMode;
+import io.hotpair.engine.kernel.client.TimelineFilter;
 import io.hotpair.engine.session.SessionName;
 import java.time.Duration;
 import java.util.Objects;
@@ -102,7 +103,8 @@ final class ThreadedClient implements AsyncClient {
   static ThreadedClient start(AsyncClientContext context) {
     ClientDriver lease = ClientDriver.lease(context.driver);
     try {
-      return start(context, errors -> connector(context.settings, lease, errors), lease);
+      return start(
+          context, errors -> connector(context.settings, lease, errors, context.timelines), lease);
     } catch (RuntimeException | Error e) {
       CloseHelper.close(lease);
       throw e;
@@ -124,7 +126,10 @@ final class ThreadedClient implements AsyncClient {
   }
 
   private static AsyncSession.Connector connector(
-      Settings settings, ClientDriver driver, ErrorHandler errors) {
+      Settings settings,
+      ClientDriver driver,
+      ErrorHandler errors,
+      TimelineFilter.Newest timelines) {
     return (name, listener) -> {
       ClientContext polling =
           new ClientContext()
@@ -132,6 +137,7 @@ final class ThreadedClient implements AsyncClient {
               .driver(driver)
               .errorHandler(errors)
               .listener(listener);
+      polling.timelines = timelines;
       return new NetworkConnection(name == null ? polling : polling.sessionName(name));
     };
   }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 final class LogicalLines {
   private static final Pattern LIST_KEY =
       Pattern.compile(
-          "[\\w.-]+\\.(users|nodes|observers|watchdogs|gateways|hosts|components|link|replicas)[ =:]");
+          "[\\w.-]+\\.(users|nodes|observers|watchdogs|sites|gateways|hosts|components|link|replicas)[ =:]");
   private static final Pattern WORD_END = Pattern.compile("\\w\\\\$");
   private static final Pattern KEY = Pattern.compile("[\\w.-]+");
   private static final Pattern SYSTEM_KEY =

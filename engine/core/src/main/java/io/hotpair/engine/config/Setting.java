@@ -72,6 +72,14 @@ public enum Setting {
       "Hosts of several watchdogs in order of preference, such as `10.0.0.3, 10.0.0.4`. Replaces"
           + " `hotpair.watchdog.host`. Write `HOST:PORT` to give a watchdog its own port.",
       "you run a standby watchdog"),
+  SITES(
+      Task.WHO,
+      "hotpair.sites",
+      TEXT,
+      "",
+      "Two sites, each with its node ids and watchdogs, such as `east = 0 1 watchdog-0, west = 2 3 watchdog-1`. A new cluster starts in the"
+          + " first. The other follows asynchronously. In a system file, write the hosts' names instead of node ids.",
+      "you must be able to switch to another site"),
   DIR(
       Task.WHO,
       "hotpair.dir",

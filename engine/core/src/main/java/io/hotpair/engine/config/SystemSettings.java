@@ -3,6 +3,7 @@ package io.hotpair.engine.config;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * The settings of a system, which consists of several replicated services called components. All
@@ -28,6 +29,9 @@ public final class SystemSettings {
 
   /** The name that stands for the watchdog's host wherever a host name is expected. */
   public static final String WATCHDOG = "watchdog";
+
+  /** A whole word that is not a site's name. */
+  private static final Pattern SITE_ENTRY = Pattern.compile("(?<![\\w-])[\\w-]++(?!\\s*=)");
 
   private final SystemFile file;
   private final Settings common;
@@ -159,7 +163,8 @@ public final class SystemSettings {
    * process.
    */
   public Settings common() {
-    return common;
+    // The sites name hosts, which only a component's settings turn into nodes.
+    return common.get(Setting.SITES).isBlank() ? common : common.with(Setting.SITES, "");
   }
 
   /**
@@ -187,7 +192,24 @@ public final class SystemSettings {
     for (Map.Entry<Setting, String> own : found.own().entrySet()) {
       settings = settings.with(own.getKey(), own.getValue());
     }
-    return settings;
+    String sites = settings.get(Setting.SITES);
+    return sites.isBlank() ? settings : settings.with(Setting.SITES, withNodeIds(sites, found));
+  }
+
+  /**
+   * Replaces the hosts' names in {@code hotpair.sites}, and leaves out the hosts without a replica.
+   */
+  private String withNodeIds(String sites, SystemFile.Component component) {
+    return SITE_ENTRY
+        .matcher(sites)
+        .replaceAll(
+            word -> {
+              String host = word.group();
+              if (component.hosts().contains(host)) {
+                return Integer.toString(nodeId(host));
+              }
+              return hosts().contains(host) ? "" : host;
+            });
   }
 
   private String clusterOf(String component) {

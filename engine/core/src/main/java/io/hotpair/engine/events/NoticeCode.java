@@ -559,7 +559,11 @@ public enum NoticeCode {
   SHARED_MEMORY_DELETED(
       "Something has deleted the media driver's files in `/dev/shm` or `hotpair.aeron.dir`.",
       "The process keeps serving, and restores the files of an embedded driver. Until it restarts, tools read its counters only if they run as its user or as root, and see its process id. An external driver opens no new streams.",
-      "Set `RemoveIPC=no` in `logind.conf`, or use a system user, and exempt the files from cleaners. If the driver is external, or a console runs elsewhere, restart one host's processes at a time.");
+      "Set `RemoveIPC=no` in `logind.conf`, or use a system user, and exempt the files from cleaners. If the driver is external, or a console runs elsewhere, restart one host's processes at a time."),
+  INACTIVE_NODE_MISSING(
+      "The watchdog receives no heartbeat from a node of the inactive site.",
+      "The cluster keeps serving. A switch to that site may be refused, and a loss of the active site would lose more.",
+      "Start the node, or check the network between the sites. `hotpair status` shows the site's lag.");
 
   private final String meaning;
   private final String impact;

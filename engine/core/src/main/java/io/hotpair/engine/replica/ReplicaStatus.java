@@ -29,6 +29,7 @@ public final class ReplicaStatus {
   private final long committed;
   private final long appended;
   private final boolean isWarm;
+  private final boolean isInactive;
   private final List<Notice> notices;
   private final @Nullable Throwable failure;
 
@@ -53,6 +54,7 @@ public final class ReplicaStatus {
     committed = Math.max(applied, shared.committed());
     appended = Math.max(committed, journalEnd.getAsLong());
     isWarm = shared.isWarm();
+    isInactive = isRunning && shared.isInactive();
     this.notices = Stream.concat(notices.stream(), stalls.stream()).distinct().toList();
     this.failure = failure;
   }
@@ -105,6 +107,13 @@ public final class ReplicaStatus {
    */
   public boolean isRedundant() {
     return isRedundant;
+  }
+
+  /**
+   * Returns whether this node follows from the inactive site. Its role is then {@code CATCHING_UP}.
+   */
+  public boolean isInactive() {
+    return isInactive;
   }
 
   /**

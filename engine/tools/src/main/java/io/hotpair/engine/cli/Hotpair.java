@@ -30,6 +30,7 @@ import io.hotpair.engine.operator.commands.ShadowCommand;
 import io.hotpair.engine.operator.commands.SkipCommand;
 import io.hotpair.engine.operator.commands.SnapshotCommand;
 import io.hotpair.engine.operator.commands.StatusCommand;
+import io.hotpair.engine.operator.commands.SwitchCommand;
 import io.hotpair.engine.operator.commands.WatchdogCommand;
 import io.hotpair.engine.operator.commands.WireCommand;
 import io.hotpair.engine.operator.doctor.DoctorCommand;
@@ -77,6 +78,7 @@ import picocli.CommandLine.Command;
       BackupCommand.class,
       RestoreCommand.class,
       MoveCommand.class,
+      SwitchCommand.class,
       PromoteCommand.class,
       AcceptCommand.class,
       DrainCommand.class,

@@ -53,6 +53,7 @@ final class Cluster implements AutoCloseable {
 
   private int build = 1;
   private int paths;
+  private boolean hasSites;
   private final List<Runnable> duties = new ArrayList<>();
   private Layout layout = new Standalone();
 
@@ -90,7 +91,18 @@ final class Cluster implements AutoCloseable {
     return layout;
   }
 
+  /** Makes this a cluster with two sites. Call this before any host is added. */
+  void addSite() {
+    hasSites = true;
+  }
+
   Settings settings() {
+    if (hasSites) {
+      return common
+          .with(Setting.CHANNEL, "unicast")
+          .with(Setting.NODES, "0=127.0.0.1,1=127.0.0.1,2=127.0.0.1,3=127.0.0.1")
+          .with(Setting.SITES, "east = 0 1 watchdog-0, west = 2 3 watchdog-1");
+    }
     Settings pair =
         common.with(Setting.NODES, "%s=127.0.0.1,%s=127.0.0.1".formatted(firstId, firstId + 1));
     return layout.allowsObservers()
@@ -135,7 +147,7 @@ final class Cluster implements AutoCloseable {
   /** Adds a host with an empty directory. */
   NodeHost addNode(int id) throws IOException {
     NodeHost node = newNode(id);
-    (id == observerId() ? observers : nodes).add(node);
+    (id == observerId() && !hasSites ? observers : nodes).add(node);
     return node;
   }
 
@@ -199,13 +211,20 @@ final class Cluster implements AutoCloseable {
   /** The holders of the roles. The standby is null if the primary is alone. */
   record Roles(NodeHost primary, NodeHost standby, WatchdogHost watchdog) {}
 
-  /** Waits until exactly the running nodes serve, in the view of an active watchdog. */
+  /**
+   * Waits until exactly the running nodes of the active site serve, in the view of an active
+   * watchdog.
+   */
   Roles settle() throws IOException {
     return awaitValue("the running nodes serve", this::roles);
   }
 
   Optional<Roles> roles() {
-    List<NodeHost> running = nodes.stream().filter(NodeHost::isRunning).toList();
+    List<NodeHost> running =
+        nodes.stream().filter(node -> node.isRunning() && !node.status().isInactive()).toList();
+    if (running.isEmpty()) {
+      return Optional.empty();
+    }
     View view = running.get(0).status().view();
     Map<ReplicaRole, NodeHost> serving = new EnumMap<>(ReplicaRole.class);
     for (NodeHost node : running) {

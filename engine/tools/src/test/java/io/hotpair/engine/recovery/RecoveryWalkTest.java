@@ -45,8 +45,13 @@ final class RecoveryWalkTest {
       source.restore, source.promote, link.backlog
       """;
 
+  private static final String FIXED_SITES =
+      """
+      sites, begun:reverse, admitted:kill_primary, moved:kill_watchdog, nothing:lose_origin
+      """;
   private static final String PAIRS = "pairs";
-  private static final String CHOICE = System.getProperty("walk", FIXED + "/" + FIXED_SYSTEM);
+  private static final String CHOICE =
+      System.getProperty("walk", String.join("/", FIXED, FIXED_SYSTEM, FIXED_SITES));
   private static final long SEED = Long.getLong("hotpair.test.seed", 1);
 
   /** A walk mostly waits, so the walks run side by side. */
@@ -55,7 +60,7 @@ final class RecoveryWalkTest {
   @Tag("gate")
   @Execution(ExecutionMode.CONCURRENT)
   Stream<DynamicTest> proceduresLoseOnlyWhatTheyState() {
-    if (CHOICE.matches("(" + SystemWalk.PREFIX + ")?\\d+[smh]")) {
+    if (CHOICE.matches("(" + SystemWalk.PREFIX + "|" + SiteWalk.PREFIX + ")?\\d+[smh]")) {
       return Stream.of(dynamicTest("random walks for " + CHOICE, RecoveryWalkTest::walkAtRandom));
     }
     List<? extends Walkable> walks =
@@ -73,8 +78,10 @@ final class RecoveryWalkTest {
   /** Continues after a failed walk, and reports all failures at the end. */
   private static void walkAtRandom() {
     LongFunction<Walkable> draw =
-        CHOICE.startsWith(SystemWalk.PREFIX) ? SystemWalk::random : Walk::random;
-    Duration duration = Duration.parse("PT" + CHOICE.replace(SystemWalk.PREFIX, ""));
+        CHOICE.startsWith(SystemWalk.PREFIX)
+            ? SystemWalk::random
+            : CHOICE.startsWith(SiteWalk.PREFIX) ? SiteWalk::random : Walk::random;
+    Duration duration = Duration.parse("PT" + CHOICE.substring(CHOICE.indexOf(',') + 1));
     long endNs = System.nanoTime() + duration.toNanos();
     assertAll(
         Stream.iterate(SEED, next -> System.nanoTime() - endNs < 0, next -> next + 1)
@@ -89,7 +96,9 @@ final class RecoveryWalkTest {
             text ->
                 text.startsWith(SystemWalk.PREFIX)
                     ? SystemWalk.parse(seed, text)
-                    : Walk.parse(seed, text));
+                    : text.startsWith(SiteWalk.PREFIX)
+                        ? SiteWalk.parse(seed, text)
+                        : Walk.parse(seed, text));
   }
 
   @Test

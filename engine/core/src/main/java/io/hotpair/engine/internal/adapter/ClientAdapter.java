@@ -22,20 +22,22 @@ final class ClientAdapter implements IngressHandler {
   private final Node node;
   private final UnservedClients unserved;
   private final NanoClock clock;
+  private final ObserverIngress inactive;
 
   ClientAdapter(Node node, UnservedClients unserved, NanoClock clock) {
     this.node = node;
     this.unserved = unserved;
     this.clock = clock;
+    inactive = new ObserverIngress(node);
   }
 
   /**
    * Returns whether to drop a session's message. All messages are dropped while the node is waiting
-   * for a role. Session ids of 0 or less are never accepted from the network, because they belong
-   * to links and in-process clients.
+   * for a role, or is in the inactive site. Session ids of 0 or less are never accepted from the
+   * network, because they belong to links and in-process clients.
    */
   private boolean isIgnored(long sessionId) {
-    return unserved.isWaiting() || sessionId <= 0;
+    return unserved.isWaiting() || sessionId <= 0 || node.protocol().isInactive();
   }
 
   @Override
@@ -45,7 +47,8 @@ final class ClientAdapter implements IngressHandler {
 
   @Override
   public boolean onSessionOpen(long sessionId, int streamId, String channel, String wantedName) {
-    return unserved.rejects(sessionId, streamId, channel, wantedName, clock.nanoTime())
+    return node.protocol().isInactive()
+        || unserved.rejects(sessionId, streamId, channel, wantedName, clock.nanoTime())
         || node.ingress().onSessionOpen(sessionId, streamId, channel);
   }
 
@@ -94,6 +97,10 @@ final class ClientAdapter implements IngressHandler {
       DirectBuffer buffer,
       int offset,
       int length) {
+    if (node.protocol().isInactive()) {
+      // A query that is meant for this node is marked as a repeat. The members answer the others.
+      return !isAgain || inactive.onQuery(sessionId, number, atLeast, true, buffer, offset, length);
+    }
     if (isIgnored(sessionId)) {
       return true;
     }
@@ -106,6 +113,9 @@ final class ClientAdapter implements IngressHandler {
 
   @Override
   public boolean onPositionQuery(PositionQuery query, boolean isForbidden, DirectBuffer bytes) {
+    if (node.protocol().isInactive()) {
+      return !query.isAgain() || inactive.onPositionQuery(query, isForbidden, bytes);
+    }
     if (!isIgnored(query.sessionId())) {
       pass(node, query, isForbidden, bytes);
     }
@@ -133,7 +143,7 @@ final class ClientAdapter implements IngressHandler {
 
   @Override
   public boolean onKeepAlive(long sessionId) {
-    if (!unserved.isWaiting()) {
+    if (!unserved.isWaiting() && !node.protocol().isInactive()) {
       node.ingress().onKeepAlive(sessionId);
     }
     return true;
@@ -141,7 +151,7 @@ final class ClientAdapter implements IngressHandler {
 
   @Override
   public boolean onAnswered(long sessionId, long clientSequence, int byNodeId) {
-    if (!unserved.isWaiting()) {
+    if (!unserved.isWaiting() && !node.protocol().isInactive()) {
       node.intake().onAnswered(sessionId, clientSequence, byNodeId);
     }
     return true;
@@ -154,6 +164,9 @@ final class ClientAdapter implements IngressHandler {
 
   @Override
   public boolean onFollow(FollowDecoder follow) {
+    if (node.protocol().isInactive()) {
+      return true;
+    }
     // Variable-length fields must be read in schema order.
     String channel = follow.responseChannel();
     String streamName = follow.streamName();

@@ -34,6 +34,12 @@ public final class HeartbeatSender {
               NodeRole.PRIMARY, WireRole.PRIMARY,
               NodeRole.OBSERVER, WireRole.OBSERVER));
 
+  /**
+   * The interval of an observer or an inactive node. Nothing waits for it, and every node has to
+   * process its heartbeats.
+   */
+  public static final long UNAWAITED_INTERVAL_NS = 20_000_000;
+
   private final int nodeId;
   private final int[] peerIds;
   private final Node node;
@@ -65,7 +71,11 @@ public final class HeartbeatSender {
     if (nowNs - nextNs < 0) {
       return false;
     }
-    nextNs = nowNs + intervalNs;
+    nextNs =
+        nowNs
+            + (node.protocol().isInactive()
+                ? Math.max(intervalNs, UNAWAITED_INTERVAL_NS)
+                : intervalNs);
     return beat(publisher, nowNs, node.digests().lastSequence());
   }
 

@@ -33,6 +33,7 @@ public final class NodeAdapters implements AutoCloseable {
     PeerAdapter peers =
         new PeerAdapter(
             node, registration.register(), registration::onWelcome, onDivergence, clocks);
+    registration.reportSitesWith(clocks);
     unserved = registration.newUnservedClients(output);
     IngressHandler clients =
         unserved == null

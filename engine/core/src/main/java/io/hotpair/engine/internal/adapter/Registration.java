@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.adapter;
 
 import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.wire.PromiseFrame;
 import io.hotpair.engine.internal.wire.RegistrationRequestFrame;
 import io.hotpair.engine.internal.wire.RegistrationResponseFrame;
@@ -48,6 +49,7 @@ public final class Registration {
   private final Map<Long, RegistrationResponse> open = new TreeMap<>();
   private final RegistrationRule rule;
   private final TimelineNotices timelineNotices;
+  private SiteReporter siteReporter;
   private long openSinceNs;
   private long nextNs;
   private long versionsSentAtNs;
@@ -85,6 +87,14 @@ public final class Registration {
     versionsSentAtNs = own.startedNs();
   }
 
+  /**
+   * Call this before the first duty cycle. An unregistered process reports too, because it may be
+   * promoted.
+   */
+  void reportSitesWith(HostClocks clocks) {
+    siteReporter = new SiteReporter(node, journal, clocks.measured());
+  }
+
   FollowedRegister register() {
     return register;
   }
@@ -113,6 +123,7 @@ public final class Registration {
   public int onDuty(ControlPublisher publisher, long nowNs) {
     answer(publisher, nowNs);
     timelineNotices.onDuty(nowNs);
+    siteReporter.onDuty(publisher, nowNs);
     if (nowNs - versionsSentAtNs >= timings.versionsNs() && isRegistered()) {
       versionsSentAtNs = nowNs;
       SpeaksFrame.send(publisher, own().nodeId(), node.protocol().incarnation(), own().wire());

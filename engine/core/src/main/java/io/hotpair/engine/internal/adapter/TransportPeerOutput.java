@@ -8,13 +8,10 @@ import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
 import io.hotpair.engine.kernel.state.AnswerChannel;
-import io.hotpair.engine.kernel.state.AnswerChannel.Result;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.transport.frame.SendResult;
-import io.hotpair.transport.message.AnswerSender;
 import io.hotpair.transport.message.IngressHandler;
 import io.hotpair.transport.message.IngressPublisher;
-import io.hotpair.transport.sbe.AnswerStatus;
 import io.hotpair.transport.streams.NodeStreams;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -58,12 +55,12 @@ public final class TransportPeerOutput implements PeerOutput {
 
   @Override
   public AnswerChannel openAnswers(int streamId, String channel) {
-    return new ToClient(transport.openAnswers(channel, streamId));
+    return new ClientChannel(transport.openAnswers(channel, streamId), protocol.sites());
   }
 
   @Override
   public AnswerChannel openOutputs(int streamId, String channel) {
-    return new ToClient(transport.openOutputs(channel, streamId));
+    return new ClientChannel(transport.openOutputs(channel, streamId), protocol.sites());
   }
 
   @Override
@@ -206,69 +203,6 @@ public final class TransportPeerOutput implements PeerOutput {
     // stopped sending or is ignored.
     while (transport.pollRecords(FRAGMENT_LIMIT) > 0) {
       Thread.onSpinWait();
-    }
-  }
-
-  /** The channel to one client. Used on the apply thread. */
-  private record ToClient(AnswerSender publisher) implements AnswerChannel {
-    @Override
-    public Result send(
-        Status status,
-        long sessionId,
-        long clientSequence,
-        long sequence,
-        DirectBuffer buffer,
-        int offset,
-        int length) {
-      return resultOf(
-          publisher.publish(
-              wireStatus(status), sessionId, clientSequence, sequence, buffer, offset, length));
-    }
-
-    @Override
-    public int datagramPayloadLength() {
-      return publisher.datagramPayloadLength();
-    }
-
-    @Override
-    public Result flush() {
-      return resultOf(publisher.flush());
-    }
-
-    private static Result resultOf(SendResult result) {
-      return switch (result) {
-        case SENT -> Result.SENT;
-        case BACK_PRESSURED -> Result.BACK_PRESSURED;
-        case NOT_CONNECTED -> Result.NOT_CONNECTED;
-        case CLOSED -> Result.CLOSED;
-      };
-    }
-
-    private static AnswerStatus wireStatus(Status status) {
-      return switch (status) {
-        case OK -> AnswerStatus.OK;
-        case REPEAT -> AnswerStatus.REPEAT;
-        case SESSION_OPENED -> AnswerStatus.SESSION_OPENED;
-        case SESSION_CLOSED -> AnswerStatus.SESSION_CLOSED;
-        case TAKES_NOTHING -> AnswerStatus.TAKES_NOTHING;
-        case SESSION_REFUSED -> AnswerStatus.SESSION_REFUSED;
-        case NO_ANSWER -> AnswerStatus.NO_ANSWER;
-        case QUERY_ANSWERED -> AnswerStatus.QUERY_ANSWERED;
-        case QUERY_POSITION -> AnswerStatus.QUERY_POSITION;
-        case QUERY_REFUSED -> AnswerStatus.QUERY_REFUSED;
-        case SESSION_NAME -> AnswerStatus.SESSION_NAME;
-        case CHECKSUMS -> AnswerStatus.CHECKSUMS;
-        case OUTPUT -> AnswerStatus.OUTPUT;
-        case OUTPUT_PACK -> AnswerStatus.OUTPUT_PACK;
-        case OUTPUTS_UP_TO -> AnswerStatus.OUTPUTS_UP_TO;
-        case OUTPUTS_GONE -> AnswerStatus.OUTPUTS_GONE;
-        case OUTPUTS_REFUSED -> AnswerStatus.OUTPUTS_REFUSED;
-      };
-    }
-
-    @Override
-    public void close() {
-      publisher.close();
     }
   }
 }

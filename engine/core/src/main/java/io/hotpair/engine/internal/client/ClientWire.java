@@ -1,11 +1,13 @@
 package io.hotpair.engine.internal.client;
 
+import io.hotpair.engine.internal.wire.TimelineFrame;
 import io.hotpair.engine.kernel.client.Reply;
 import io.hotpair.engine.kernel.client.SendLimit;
 import io.hotpair.engine.kernel.client.SessionConfig;
 import io.hotpair.engine.kernel.client.SessionOptions;
 import io.hotpair.engine.kernel.client.SessionPort;
 import io.hotpair.engine.kernel.client.Subscription;
+import io.hotpair.engine.kernel.client.TimelineFilter;
 import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.links.LinkSubscriber;
@@ -44,6 +46,7 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
   private final String clusterName;
   private final ClientTransport streams;
   private final SendLimit sendLimit;
+  private final TimelineFilter timelines;
   private IngressPublisher observer;
   private boolean isBatching;
 
@@ -52,7 +55,7 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
       String clusterName,
       Consumer<Reply> receiver,
       BiFunction<AnswerHandler, ClusterId, ClientTransport> opener) {
-    this(clusterName, receiver, opener, new SendLimit());
+    this(clusterName, receiver, opener, new SendLimit(), new TimelineFilter.Newest());
   }
 
   /**
@@ -61,20 +64,37 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
    * @param clusterName the cluster to connect to, or empty for any cluster.
    * @param receiver is called by {@link #poll}.
    * @param sendLimit the same object for all sessions on the same streams.
+   * @param newest the same object for all clients of a media driver.
    */
   public ClientWire(
       String clusterName,
       Consumer<Reply> receiver,
       BiFunction<AnswerHandler, ClusterId, ClientTransport> opener,
-      SendLimit sendLimit) {
+      SendLimit sendLimit,
+      TimelineFilter.Newest newest) {
     this.clusterName = clusterName;
+    timelines = new TimelineFilter(newest);
     this.sendLimit = sendLimit;
     AnswerHandler decoder =
         (nodeId, status, recipientId, number, sequence, buffer, offset, length) -> {
+          boolean isTimeline = TimelineFrame.matches(status, number, length);
+          boolean isAccepted =
+              isTimeline
+                  ? timelines.onAnnounced(
+                      answeringCluster(), nodeId, TimelineFrame.decode(buffer, offset))
+                  : !timelines.isAbandoned(answeringCluster(), nodeId);
+          if (!isAccepted) {
+            return;
+          }
           if (status == AnswerStatus.OUTPUTS_UP_TO) {
             onRules(sequence);
           }
-          reply.header(kindOf(status, sequence), nodeId, recipientId, number, sequence);
+          reply.header(
+              isTimeline ? Reply.Kind.NEW_TIMELINE : kindOf(status, sequence),
+              nodeId,
+              recipientId,
+              number,
+              sequence);
           receiver.accept(reply.payload(buffer, offset, length));
         };
     streams = opener.apply(decoder, cluster);

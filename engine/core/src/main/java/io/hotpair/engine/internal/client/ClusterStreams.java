@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.client;
 
 import io.hotpair.engine.kernel.client.Reply;
 import io.hotpair.engine.kernel.client.SendLimit;
+import io.hotpair.engine.kernel.client.TimelineFilter;
 import io.hotpair.transport.channel.ChannelSpec;
 import io.hotpair.transport.channel.Channels;
 import io.hotpair.transport.channel.Topology;
@@ -29,10 +30,13 @@ public final class ClusterStreams {
   private record Entry(Addresses addresses, SharedStreams streams, SendLimit sendLimit) {}
 
   private final List<Entry> shared = new ArrayList<>();
+  private final TimelineFilter.Newest timelines;
   private final MediaDriverLauncher driver;
   private final boolean isSharing;
 
-  public ClusterStreams(MediaDriverLauncher driver, boolean isSharing) {
+  public ClusterStreams(
+      MediaDriverLauncher driver, boolean isSharing, TimelineFilter.Newest timelines) {
+    this.timelines = timelines;
     this.driver = driver;
     this.isSharing = isSharing;
   }
@@ -55,7 +59,8 @@ public final class ClusterStreams {
                 (handler, cluster) ->
                     new ClientTransport(
                         entry.streams(), handler, new FrameRejections(), cluster, wakeUp),
-                entry.sendLimit());
+                entry.sendLimit(),
+                timelines);
     return isSharing
         ? share(use, join)
         : join.apply(open(use, use.isOffering() ? Users.SESSION : Users.SUBSCRIBER));

@@ -56,6 +56,12 @@ public enum CounterName {
   HELD_OUTPUTS("held outputs"),
   CLOCK_AHEAD_NS("clock ahead ns"),
   CLOCK_UNCERTAINTY_NS("clock uncertainty ns"),
+  INACTIVE("inactive"),
+  ACTIVE_SITE("active site"),
+  SITE_PHASE("site phase"),
+  SITE_LAG("site lag"),
+  SITE_LAG_NS("site lag ns"),
+  SITE_ROUND_TRIP_NS("site round trip ns"),
 
   // A reader derives these from the others. Only a link's lag has its own counter.
   LAG("lag"),

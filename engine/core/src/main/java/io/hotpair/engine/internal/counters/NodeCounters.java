@@ -25,6 +25,8 @@ public final class NodeCounters implements AutoCloseable {
   private final Counter diskFreeBytes;
   private final Counter diskLow;
   private final Counter members;
+  private final Counter wantedMembers;
+  private final Counter inactive;
   private final Counter turnedAtNs;
   private final Counter diskWaitsSinceNs;
   private final Counter state;
@@ -70,7 +72,9 @@ public final class NodeCounters implements AutoCloseable {
     diskFreeBytes = counters.add(type + 9, CounterName.DISK_FREE_BYTES);
     diskLow = counters.add(type + 10, CounterName.DISK_LOW, "1: nothing is taken from clients");
     members = counters.add(type + 11, CounterName.MEMBERS);
-    counters.add(type + 12, CounterName.CONFIGURED_NODES).setRelease(nodeIds.size());
+    wantedMembers = counters.add(type + 12, CounterName.CONFIGURED_NODES);
+    wantedMembers.setRelease(nodeIds.size());
+    inactive = counters.add(type + 31, CounterName.INACTIVE, "1: in the inactive site");
     turnedAtNs = counters.add(type + 13, CounterName.UPDATED_AT_NS, "monotonic");
     diskWaitsSinceNs =
         counters.add(type + 14, CounterName.DISK_WAITS_SINCE_NS, "monotonic; 0: it does not");
@@ -128,6 +132,10 @@ public final class NodeCounters implements AutoCloseable {
     hotpairRules.setRelease(node.rulesInForce().hotpair());
     serviceRules.setRelease(node.rulesInForce().service());
     sessions.setRelease(node.sessions());
+    inactive.setRelease(node.protocol().isInactive() ? 1 : 0);
+    if (node.protocol().sites().activeNodes() > 0) {
+      wantedMembers.setRelease(node.protocol().sites().activeNodes());
+    }
     warm.setRelease(node.sharedRole().isWarm() ? 1 : 0);
     outputs.setRelease(node.outputs().said());
     followers.setRelease(node.outputs().following());

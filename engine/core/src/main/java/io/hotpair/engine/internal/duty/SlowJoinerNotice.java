@@ -42,9 +42,12 @@ final class SlowJoinerNotice {
       long probe = protocol.peers().lastProbe(id);
       // If no later probe is echoed, the cause is another, such as lost large datagrams.
       boolean isJoining =
-          protocol.isSequencing() && protocol.view().incarnationOf(id) == 0 && probe != probes[id];
+          protocol.isSequencing()
+              && protocol.view().incarnationOf(id) == 0
+              && probe != probes[id]
+              && !protocol.sites().isInactive(id);
       probes[id] = probe;
-      onSample(id, isJoining ? nowNs - probe : 0);
+      onSample(id, isJoining ? nowNs - probe - 2 * protocol.sites().roundTripNs() : 0);
     }
   }
 

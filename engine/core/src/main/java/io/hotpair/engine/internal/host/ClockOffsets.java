@@ -71,6 +71,14 @@ public final class ClockOffsets {
     return aheadNs[peerId];
   }
 
+  /**
+   * Returns the shortest round trip to a peer in this period and the last, or 0 if there is none.
+   */
+  public long roundTripNs(int peerId) {
+    long halfNs = Math.min(uncertaintyNs[peerId], bestUncertaintyNs[peerId]);
+    return halfNs == UNKNOWN ? 0 : Math.max(1, 2 * halfNs);
+  }
+
   /** Returns the largest possible error of {@link #aheadNs}, or {@link #UNKNOWN}. */
   public long uncertaintyNs(int peerId) {
     return uncertaintyNs[peerId];

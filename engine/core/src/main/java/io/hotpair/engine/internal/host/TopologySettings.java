@@ -39,6 +39,9 @@ public final class TopologySettings {
             .signed(hasKeys(settings))
             .longestOperation(settings.getInt(Setting.OPERATION_MAX_LENGTH))
             .watchdogs(WatchdogHosts.of(settings), ownWatchdog);
+    SiteSettings.of(settings).all().stream()
+        .findFirst()
+        .ifPresent(site -> builder.firstSite(site.nodes()));
     Setting asked = Setting.NODES;
     try {
       nodesOf(settings).forEach(builder::node);

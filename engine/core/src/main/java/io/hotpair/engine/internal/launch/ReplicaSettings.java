@@ -4,11 +4,14 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
 import io.hotpair.engine.config.WarmUpMode;
+import io.hotpair.engine.internal.adapter.HeartbeatSender;
 import io.hotpair.engine.internal.host.HeartbeatInterval;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.OutOfMemory;
+import io.hotpair.engine.internal.host.SiteSettings;
 import io.hotpair.engine.internal.snapshot.JvmHeap;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
+import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.PeerTimeouts;
 import io.hotpair.engine.kernel.node.membership.Probation;
@@ -37,12 +40,6 @@ public final class ReplicaSettings {
   private static final long LONGEST_STAGE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /**
-   * The heartbeat interval of an observer. It is long because nothing waits for an observer, and
-   * every node has to process the observer's heartbeats.
-   */
-  private static final long OBSERVER_HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(20);
-
-  /**
    * The longest heartbeat interval of a member, whatever the setting. Heartbeats serve more than
    * failure detection: they carry the commit position and the echoes of probes. Admission, repair,
    * backups and status each expect one within a fixed time, of which the shortest is 100 ms.
@@ -68,6 +65,7 @@ public final class ReplicaSettings {
   /** Whether this node is an observer, which is never a member (P12). */
   public final boolean isObserver;
 
+  public final Sites sites;
   public final WarmUpMode warmUp;
   public final PeerTimeouts timeouts;
   public final PipelineSettings pipeline;
@@ -101,6 +99,7 @@ public final class ReplicaSettings {
     }
     snapshots = SnapshotSettings.of(settings);
     nodeId = settings.getInt(Setting.NODE_ID);
+    sites = SiteSettings.of(settings);
     isObserver = host.topology().observerIds().contains(nodeId);
     if (!host.topology().nodeIds().contains(nodeId) && !isObserver) {
       throw settings.refuse(
@@ -110,7 +109,9 @@ public final class ReplicaSettings {
     applyCore = settings.getInt(Setting.CPU_APPLY);
     long intervalNs = host.threads().heartbeatNs(HeartbeatInterval.ofNs(settings));
     heartbeatIntervalNs =
-        isObserver ? OBSERVER_HEARTBEAT_NS : Math.min(intervalNs, LONGEST_HEARTBEAT_NS);
+        isObserver
+            ? HeartbeatSender.UNAWAITED_INTERVAL_NS
+            : Math.min(intervalNs, LONGEST_HEARTBEAT_NS);
     stallTimeoutNs = settings.getDuration(Setting.STALL_TIMEOUT_MS).toNanos();
     forceRecords = readForce(Setting.FORCE_RECORDS);
     forceIntervalNs = TimeUnit.MICROSECONDS.toNanos(readForce(Setting.FORCE_INTERVAL_US));

@@ -33,6 +33,10 @@ public class OperatorRequests {
     String carryOut(long[] numbers) throws ExecutionException, InterruptedException;
   }
 
+  interface Outcome {
+    String await() throws ExecutionException, InterruptedException;
+  }
+
   /** Creates a channel that uses the two named files in the directory. */
   OperatorRequests(Path directory, String requestName, String answerName) {
     request = directory.resolve(requestName);
@@ -111,12 +115,21 @@ public class OperatorRequests {
    *     with "not moved".
    */
   void serveNumbers(String done, Work work, EventLog log) {
-    serve(text -> carryOut(done, work, text), log);
+    serve(
+        text ->
+            describe(
+                done,
+                text,
+                () ->
+                    work.carryOut(
+                        Stream.of(text.split(" ", -1)).mapToLong(Long::parseLong).toArray())),
+        log);
   }
 
-  private static String carryOut(String done, Work work, String text) {
+  /** Returns the response to a request: its outcome, or why it was not carried out. */
+  static String describe(String done, String text, Outcome outcome) {
     try {
-      return work.carryOut(Stream.of(text.split(" ", -1)).mapToLong(Long::parseLong).toArray());
+      return outcome.await();
     } catch (ExecutionException e) {
       return "not " + done + ": " + e.getCause().getMessage();
     } catch (IllegalArgumentException | IndexOutOfBoundsException | ArithmeticException e) {

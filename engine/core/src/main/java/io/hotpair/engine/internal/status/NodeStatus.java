@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.status;
 
 import io.hotpair.engine.internal.counters.CounterName;
+import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.membership.NodeState;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -14,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * A node's current status, from its own counters or from the watchdog's counters for that node.
  *
- * @param role one of primary, hot, catching up, recovering, observer, dropped (removed from the
- *     view), silent (no recent activity) or unknown (never seen)
+ * @param role one of primary, hot, catching up, recovering, observer, inactive, dropped (removed
+ *     from the view), silent (no recent activity) or unknown (never seen)
  * @param counters the counter values by name, excluding the role counter
  */
 public record NodeStatus(String role, Map<CounterName, Long> counters) {
@@ -83,6 +84,10 @@ public record NodeStatus(String role, Map<CounterName, Long> counters) {
 
   private static String role(Map<CounterName, Long> counters) {
     long value = counters.getOrDefault(CounterName.ROLE, 0L);
+    if (value == NodeRole.CATCHING_UP.ordinal() + 1
+        && counters.getOrDefault(CounterName.INACTIVE, 0L) == 1) {
+      return "inactive";
+    }
     return value >= 0 && value < ROLES.length ? ROLES[(int) value] : UNKNOWN;
   }
 
@@ -117,6 +122,11 @@ public record NodeStatus(String role, Map<CounterName, Long> counters) {
    */
   public boolean isObserver() {
     return role.equals(OBSERVER) || !counters.containsKey(CounterName.TIMEOUT_NS);
+  }
+
+  /** Returns whether the node is in the inactive site, even if it is silent. */
+  public boolean isInactive() {
+    return value(CounterName.INACTIVE) == 1;
   }
 
   /** Returns a counter's value, or 0 if the process does not publish that counter. */

@@ -300,13 +300,13 @@ public record ProcessState(
       if (members < wanted) {
         troubles.add(members + " of " + wanted + " nodes are serving");
       }
-    } else if (!own.role().equals("observer")) {
+    } else if (!own.role().equals("observer") && !own.isInactive()) {
       troubles.add("this node is not serving: it is " + own.role());
     }
   }
 
   private static void addOfHeard(int id, NodeStatus node, List<String> troubles) {
-    if (!node.isServing() && !node.isObserver()) {
+    if (!node.isServing() && !node.isObserver() && !node.isInactive()) {
       troubles.add(
           "node "
               + id

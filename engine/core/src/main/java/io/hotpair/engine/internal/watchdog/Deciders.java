@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.watchdog;
 
 import io.hotpair.engine.internal.operator.DecisionRequests.Decider;
 import io.hotpair.engine.internal.operator.DecisionRequests.Plan;
+import io.hotpair.engine.internal.operator.SwitchRequests;
 import io.hotpair.engine.kernel.watchdog.status.AcceptancePlan;
 import io.hotpair.engine.kernel.watchdog.status.OperatorDecision;
 import io.hotpair.engine.kernel.watchdog.status.OperatorDecision.Kind;
@@ -13,9 +14,23 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Runs the requests of {@code hotpair promote} and {@code accept} on the watchdog's thread. */
+/**
+ * Runs the requests of {@code hotpair promote}, {@code accept} and {@code switch} on the watchdog's
+ * thread.
+ */
 final class Deciders {
   private Deciders() {}
+
+  /** Serves {@code hotpair switch}. */
+  static Future<String> onSwitch(OperatorQueue operators, SwitchRequests.Step step, String site) {
+    return operators.query(
+        (protocol, nowNs) ->
+            switch (step) {
+              case PLAN -> protocol.sites().plan(site, nowNs);
+              case BEGIN -> protocol.sites().switchTo(site, nowNs);
+              case ACTIVE -> protocol.sites().settledSite();
+            });
+  }
 
   /** Serves {@code hotpair promote}. */
   record Promotions(OperatorQueue operators) implements Decider {

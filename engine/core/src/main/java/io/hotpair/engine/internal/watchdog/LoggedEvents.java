@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.watchdog;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
+import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
 import io.hotpair.engine.kernel.watchdog.ports.WatchdogEvents;
 import io.hotpair.engine.kernel.watchdog.registration.Roster;
@@ -243,15 +244,29 @@ final class LoggedEvents implements WatchdogEvents {
         register.lastForceNs(),
         "timeline",
         register.metadata().timeline().id());
+    if (why == GrantReason.SITE_STATE || why == GrantReason.SITE_ACTIVATED) {
+      SiteState state = register.metadata().siteState();
+      log.event(
+          "sites",
+          "active",
+          roster.sites().active(view, state).name(),
+          "phase",
+          state.phase(),
+          "version",
+          view.version());
+    }
     // Report a failed node soon, but give a joining node time to catch up.
     boolean isFailure = why == GrantReason.MEMBER_DROPPED || why == GrantReason.PRIMARY_REPLACED;
     noteMissingNodes(view, isFailure ? RETURN_NS : Notices.SETTLING_NS);
   }
 
   private void noteMissingNodes(View view, long afterNs) {
+    long inactive = roster.sites().inactiveNodes(view, register.metadata().siteState());
     for (int nodeId : nodeIds) {
       String key = "node." + nodeId;
-      if (view.version() == 0 || view.incarnationOf(nodeId) != 0) {
+      if (view.version() == 0
+          || view.incarnationOf(nodeId) != 0
+          || (inactive >>> nodeId & 1) != 0) {
         notices.clear(key);
       } else {
         notices.raise(

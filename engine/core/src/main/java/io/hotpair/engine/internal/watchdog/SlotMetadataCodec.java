@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.watchdog;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.ClusterMetadata;
 import io.hotpair.engine.kernel.model.ProcessRegistration;
+import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.model.WireVersion5;
@@ -83,6 +84,8 @@ final class SlotMetadataCodec {
     for (int i = 0; i <= Timeline.MAX_ANCESTORS; i++) {
       bytes.putLong(metadata.timeline().idAt(i));
     }
+    SiteState sites = metadata.siteState();
+    bytes.put((byte) sites.phase().ordinal()).putInt(sites.originId()).putLong(sites.roundTripNs());
   }
 
   private void put(ClusterConfiguration configuration) {
@@ -136,6 +139,10 @@ final class SlotMetadataCodec {
     long lossEpoch = bytes.hasRemaining() ? bytes.getLong() : 0;
     Timeline timeline =
         bytes.hasRemaining() ? Timeline.read(index -> bytes.getLong()) : Timeline.ROOT;
+    SiteState siteState =
+        bytes.hasRemaining()
+            ? SiteState.of(bytes.get(), bytes.getInt(), bytes.getLong())
+            : SiteState.STEADY;
     return new SlotMetadata(
         registerId,
         storage,
@@ -147,7 +154,8 @@ final class SlotMetadataCodec {
             forcedNodeId,
             wireVersion,
             timeline,
-            lossEpoch));
+            lossEpoch,
+            siteState));
   }
 
   private static StorageIdentity storage(ByteBuffer bytes) {

@@ -124,6 +124,7 @@ final class WatchdogAgent implements Agent, LivenessHandler {
               placement.label(),
               register.nodeIds(),
               topology.observerIds(),
+              settings.roster().sites().exist(),
               log.notices());
       Roster roster = settings.roster();
       events = new LoggedEvents(log, register, counters.tallies(), roster);

@@ -4,6 +4,7 @@ import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.operator.DecisionRequests;
 import io.hotpair.engine.internal.operator.MoveRequests;
+import io.hotpair.engine.internal.operator.SwitchRequests;
 import io.hotpair.engine.internal.operator.WireRequests;
 import io.hotpair.journal.disk.HeldFile;
 import java.io.File;
@@ -22,6 +23,7 @@ final class WatchdogBackground implements Agent {
   private final Flushable notes;
   private final File register;
   private final MoveRequests moves;
+  private final SwitchRequests switches;
   private final WireRequests rises;
   private final DecisionRequests promotions;
   private final DecisionRequests acceptances;
@@ -39,6 +41,7 @@ final class WatchdogBackground implements Agent {
     this.operators = operators;
     this.log = log;
     moves = new MoveRequests(directory);
+    switches = new SwitchRequests(directory);
     rises = new WireRequests(directory);
     promotions = DecisionRequests.ofPromotions(directory);
     acceptances = DecisionRequests.ofAcceptances(directory);
@@ -46,6 +49,7 @@ final class WatchdogBackground implements Agent {
       promotions.withdraw();
       acceptances.withdraw();
       moves.withdraw();
+      switches.withdraw();
       rises.withdraw();
     } catch (IOException e) {
       log.event("requestNotTakenBack", "why", e.toString());
@@ -57,6 +61,7 @@ final class WatchdogBackground implements Agent {
     flushNotes();
     checkRegister();
     moves.serve(operators::move, log);
+    switches.serve((step, site) -> Deciders.onSwitch(operators, step, site), log);
     rises.serve(operators::raiseWire, log);
     promotions.serve(new Deciders.Promotions(operators), log);
     acceptances.serve(new Deciders.Acceptances(operators), log);

@@ -13,6 +13,7 @@ import io.hotpair.engine.kernel.watchdog.suspicion.NodeWatch;
 import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -34,6 +35,7 @@ final class WatchdogCounters implements AutoCloseable {
   private final Counter wireVersion;
   private final Counter turnedAtNs;
   private final Counter diskWaitsSinceNs;
+  private final SiteCounters sites;
   private final List<Row> rows = new ArrayList<>();
 
   WatchdogCounters(
@@ -41,6 +43,7 @@ final class WatchdogCounters implements AutoCloseable {
       String group,
       SortedSet<Integer> nodeIds,
       SortedSet<Integer> observerIds,
+      boolean hasSites,
       Notices notices) {
     this.notices = notices;
     counters = new CounterSet(aeron, "hotpair watchdog", group);
@@ -61,6 +64,7 @@ final class WatchdogCounters implements AutoCloseable {
     turnedAtNs = counters.add(type + 8, CounterName.UPDATED_AT_NS, "monotonic");
     diskWaitsSinceNs =
         counters.add(type + 9, CounterName.DISK_WAITS_SINCE_NS, "monotonic; 0: it does not");
+    sites = hasSites ? new SiteCounters(counters, type + 12) : null;
     nodeIds.forEach(id -> rows.add(new NodeRow(id)));
     observerIds.forEach(id -> rows.add(new ObserverRow(id)));
   }
@@ -78,6 +82,9 @@ final class WatchdogCounters implements AutoCloseable {
     isStandby.setRelease(protocol.isStandingBy() ? 1 : 0);
     wireVersion.setRelease(protocol.wireVersion());
     turnedAtNs.setRelease(nowNs);
+    if (sites != null) {
+      sites.update(protocol.sites().watch(), nowNs);
+    }
     for (int i = 0; i < rows.size(); i++) {
       rows.get(i).update(protocol, nowNs);
     }
@@ -106,6 +113,7 @@ final class WatchdogCounters implements AutoCloseable {
     private final Counter held;
     private final Counter applied;
     private final Counter silentNs;
+    private boolean isMissed;
 
     Row(int nodeId, String roles) {
       this.nodeId = nodeId;
@@ -124,6 +132,32 @@ final class WatchdogCounters implements AutoCloseable {
 
     abstract void update(WatchdogProtocol protocol, long nowNs);
 
+    /**
+     * Raises a notice while a process that nothing waits for is silent, because nothing else would
+     * reveal its absence.
+     */
+    final void noteMissed(boolean isSilent, NoticeCode code, String kind) {
+      if (isMissed == isSilent) {
+        return;
+      }
+      isMissed = isSilent;
+      String key = "observer." + nodeId;
+      if (isMissed) {
+        notices.raise(
+            code,
+            key,
+            kind
+                + " "
+                + nodeId
+                + " sends no heartbeats. The cluster keeps serving, but that copy falls behind. Start the "
+                + kind.toLowerCase(Locale.ROOT)
+                + ", or run 'hotpair status' on its host.",
+            Notices.SETTLING_NS);
+      } else {
+        notices.clear(key);
+      }
+    }
+
     final void show(NodeReport report, long ofEpoch, long silenceNs) {
       role.setRelease(report.incarnation() == 0 ? 0 : report.role().ordinal() + 1);
       incarnation.setRelease(report.incarnation());
@@ -140,6 +174,8 @@ final class WatchdogCounters implements AutoCloseable {
     private final Counter maxGapNs = add(8, CounterName.SILENCE_MAX_NS);
     private final Counter suspected = add(9, CounterName.SUSPECTED);
     private final Counter member = add(10, CounterName.MEMBER, "1: of the view, as this process");
+    private final Counter inactive =
+        sites == null ? null : add(11, CounterName.INACTIVE, "1: in the inactive site");
 
     NodeRow(int nodeId) {
       super(nodeId, "1 recovering, 2 catching up, 3 hot, 4 primary");
@@ -154,15 +190,17 @@ final class WatchdogCounters implements AutoCloseable {
       maxGapNs.setRelease(node.maxGapNs());
       suspected.setRelease(protocol.isSuspected(nodeId) ? 1 : 0);
       member.setRelease(protocol.view().names(nodeId, report.incarnation()) ? 1 : 0);
+      if (inactive != null) {
+        inactive.setRelease(node.isInactive() ? 1 : 0);
+        noteMissed(
+            node.isInactive() && nowNs - node.heardAtNs() > MISSED_NS,
+            NoticeCode.INACTIVE_NODE_MISSING,
+            "Node");
+      }
     }
   }
 
-  /**
-   * The counters for an observer. Also raises a notice while the observer is silent, because
-   * nothing else would reveal its absence.
-   */
   private final class ObserverRow extends Row {
-    private boolean isMissed;
 
     ObserverRow(int nodeId) {
       super(nodeId, "5 observer");
@@ -173,26 +211,7 @@ final class WatchdogCounters implements AutoCloseable {
       NodeReport report = protocol.observers().report(nodeId);
       long silenceNs = protocol.observers().silentNs(nodeId, nowNs);
       show(report, report.lastEpoch(), silenceNs);
-      if (isMissed != silenceNs > MISSED_NS) {
-        isMissed = !isMissed;
-        tell();
-      }
-    }
-
-    private void tell() {
-      String key = "observer." + nodeId;
-      if (isMissed) {
-        notices.raise(
-            NoticeCode.OBSERVER_MISSING,
-            key,
-            "Observer "
-                + nodeId
-                + " sends no heartbeats. The cluster keeps serving, but that copy falls"
-                + " behind. Start the observer, or run 'hotpair status' on its host.",
-            Notices.SETTLING_NS);
-      } else {
-        notices.clear(key);
-      }
+      noteMissed(silenceNs > MISSED_NS, NoticeCode.OBSERVER_MISSING, "Observer");
     }
   }
 }

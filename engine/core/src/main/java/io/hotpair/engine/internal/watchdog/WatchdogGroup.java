@@ -5,6 +5,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.host.HostProcess;
+import io.hotpair.engine.internal.host.SiteSettings;
 import io.hotpair.engine.internal.threads.AgentThread;
 import io.hotpair.engine.kernel.watchdog.placement.PrimaryScheduler;
 import io.hotpair.engine.kernel.watchdog.ports.SuccessorPreference;
@@ -59,7 +60,11 @@ public final class WatchdogGroup implements AutoCloseable {
       Map<Integer, String> hosts = new LinkedHashMap<>();
       system.replicasOf(component).forEach(host -> hosts.put(system.nodeId(host), host));
       boolean isPreferring = system.isPreferring(component);
-      scheduler.add(component, hosts, isPreferring ? system.replicasOf(component) : List.of());
+      scheduler.add(
+          component,
+          hosts,
+          isPreferring ? system.replicasOf(component) : List.of(),
+          SiteSettings.of(system.component(component)));
     }
     process = HostProcess.ofWatchdogs(system.common(), system.components().size());
     process.start(new Scheduling(), errorHandler);

@@ -14,6 +14,7 @@ import io.hotpair.transport.sbe.AdmitRequestDecoder;
 import io.hotpair.transport.sbe.HeartbeatDecoder;
 import io.hotpair.transport.sbe.JoinDecoder;
 import io.hotpair.transport.sbe.PromiseDecoder;
+import io.hotpair.transport.sbe.SiteReportDecoder;
 import io.hotpair.transport.sbe.SpeaksDecoder;
 import io.hotpair.transport.sbe.WireRole;
 import java.util.concurrent.TimeUnit;
@@ -87,6 +88,19 @@ public final class WatchdogInbox implements ControlHandler {
         speaks.oldestWire(),
         speaks.newestWire(),
         clock.nanoTime());
+  }
+
+  @Override
+  public void onSiteReport(SiteReportDecoder report) {
+    protocol
+        .sites()
+        .watch()
+        .onReport(
+            report.nodeId(),
+            report.lastEpoch(),
+            report.lastSequence(),
+            report.timestampNs(),
+            report.roundTripNs());
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.hotpair.engine.config.WarmUpMode;
 import io.hotpair.engine.internal.host.HeartbeatInterval;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.IdleMode;
+import io.hotpair.engine.internal.host.SiteSettings;
 import io.hotpair.engine.internal.host.WatchdogHosts;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.engine.kernel.watchdog.registration.Roster;
@@ -61,7 +62,8 @@ public record WatchdogSettings(
             topology.watchdogs().size(),
             number,
             SpeaksFrame.OWN,
-            settings.getBoolean(Setting.REGISTER_BOOTSTRAP)),
+            settings.getBoolean(Setting.REGISTER_BOOTSTRAP),
+            SiteSettings.of(settings)),
         timings,
         IdleMode.of(settings, Setting.WATCHDOG_IDLE),
         settings.getBoolean(Setting.REGISTER_CREATE),

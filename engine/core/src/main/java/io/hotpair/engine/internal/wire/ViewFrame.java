@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.wire;
 
 import io.hotpair.engine.kernel.model.Digest;
 import io.hotpair.engine.kernel.model.ProcessRegistration;
+import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.model.Timeline;
@@ -30,9 +31,12 @@ public final class ViewFrame {
   private static final int MEMBER = 0;
   private static final int FORMER = 1;
   private static final int LET_IN = 2;
+  private static final int SITE_STATE = 3;
   private static final int AS = 3;
   private static final int VOLUME_SINGLE = 4;
   private static final int KNOWN = 8;
+  private static final int PHASE_SHIFT = 4;
+  private static final int PHASE_MASK = 3;
 
   private ViewFrame() {}
 
@@ -75,7 +79,15 @@ public final class ViewFrame {
       others += kept.needs(registrations.get(i).member()) ? 0 : 1;
     }
     ViewEncoder.MembersEncoder group =
-        encoder.membersCount(members.size() + former.size() + others);
+        encoder.membersCount(members.size() + former.size() + others + siteEntries(kept));
+    if (siteEntries(kept) > 0) {
+      SiteState sites = kept.siteState();
+      put(
+          group.next(),
+          Math.max(0, sites.originId()),
+          sites.roundTripNs(),
+          SITE_STATE + (sites.phase().ordinal() << PHASE_SHIFT));
+    }
     for (int i = 0; i < members.size(); i++) {
       put(group.next(), members.get(i), MEMBER, kept.storage(members.get(i)));
     }
@@ -98,7 +110,9 @@ public final class ViewFrame {
     // Leave one entry free: a node of an earlier release adds a registration and relays the view
     // unchecked.
     int entries = room / ViewEncoder.MembersEncoder.sbeBlockLength() - 1;
-    int others = Math.max(0, entries - kept.view().members().size() - kept.former().size());
+    int others =
+        Math.max(
+            0, entries - kept.view().members().size() - kept.former().size() - siteEntries(kept));
     if (kept.registrations().size() <= others) {
       return kept; // The common case, which must not slow a failover.
     }
@@ -111,14 +125,25 @@ public final class ViewFrame {
         ProcessRegistration.atMost(needed + others, kept.registrations(), kept::needs));
   }
 
+  /** The message cannot grow, so the site state travels as an entry that earlier builds ignore. */
+  private static int siteEntries(StoredView kept) {
+    return kept.siteState().phase() == SiteState.Phase.STEADY ? 0 : 1;
+  }
+
+  private static void put(ViewEncoder.MembersEncoder entry, int id, long number, int place) {
+    entry.memberId(id).incarnation(number).place((short) place);
+    entry.machine(0).boot(0).address(0).fileSystem(0).inode(0).volumeId(0);
+  }
+
   private static void put(
       ViewEncoder.MembersEncoder entry, Member member, int as, StorageIdentity storage) {
-    entry.memberId(member.nodeId()).incarnation(member.incarnation());
     if (storage == null) {
-      entry.place((short) as).machine(0).boot(0).address(0).fileSystem(0).inode(0).volumeId(0);
+      put(entry, member.nodeId(), member.incarnation(), as);
       return;
     }
     entry
+        .memberId(member.nodeId())
+        .incarnation(member.incarnation())
         .place((short) (as + (storage.isVolumeSingle() ? VOLUME_SINGLE : 0) + KNOWN))
         .machine(Digest.of(storage.machineId()))
         .boot(Digest.of(storage.bootId()))
@@ -136,9 +161,16 @@ public final class ViewFrame {
     List<Member> members = new ArrayList<>();
     List<Member> former = new ArrayList<>();
     List<ProcessRegistration> registrations = new ArrayList<>();
+    SiteState siteState = SiteState.STEADY;
     for (ViewDecoder.MembersDecoder entry : decoder.members()) {
-      Member member = new Member(entry.memberId(), entry.incarnation());
       int as = entry.place() & AS;
+      if (as == SITE_STATE) {
+        siteState =
+            SiteState.of(
+                entry.place() >> PHASE_SHIFT & PHASE_MASK, entry.memberId(), entry.incarnation());
+        continue;
+      }
+      Member member = new Member(entry.memberId(), entry.incarnation());
       if (as == MEMBER) {
         members.add(member);
       } else if (as == FORMER) {
@@ -163,7 +195,8 @@ public final class ViewFrame {
         decoder.forcedNodeId(),
         WireVersion5.ofStored(decoder.wireVersion()),
         Timeline.read(decoder::timeline),
-        WireVersion5.lossEpoch(decoder.lossEpoch(), view));
+        WireVersion5.lossEpoch(decoder.lossEpoch(), view),
+        siteState);
   }
 
   private static StorageIdentity storage(ViewDecoder.MembersDecoder entry) {

@@ -227,7 +227,11 @@ public final class ReplicaWiring {
             new LoggedNodeEvents(log, snapshots::onInstalled, stages, times(), roles),
             new NodeClocks(epochClock, SystemNanoClock.INSTANCE)),
         new NodeSetup(
-            settings.isObserver, settings.host.topology().nodeIds(), openRegister(), outputPorts));
+            settings.isObserver,
+            settings.host.topology().nodeIds(),
+            openRegister(),
+            outputPorts,
+            settings.sites));
   }
 
   private StoredRegister openRegister() {

@@ -362,6 +362,15 @@ public final class ClientSession {
         }
       }
       case SESSION_CLOSED -> onClosed(reply, nowNs);
+      case NEW_TIMELINE -> {
+        if (requests.seen() > reply.sequence) {
+          lose(
+              "a forced promotion has discarded the records after "
+                  + reply.sequence
+                  + ", but this session has seen record "
+                  + requests.seen());
+        }
+      }
       case OUTPUT, OUTPUT_PACK, OUTPUTS_UP_TO, OUTPUTS_GONE, OUTPUTS_REFUSED -> {
         // handled above
       }

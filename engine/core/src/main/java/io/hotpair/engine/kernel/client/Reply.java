@@ -23,6 +23,11 @@ public final class Reply {
     CHECKSUMS,
     SESSION_REFUSED,
     SESSION_CLOSED,
+    /**
+     * The nodes have left the timeline of the earlier replies. The sequence is the last record of
+     * both (X2).
+     */
+    NEW_TIMELINE,
     OUTPUT,
     OUTPUT_PACK,
     OUTPUTS_UP_TO,

@@ -286,4 +286,8 @@ public final class SessionRequests {
   public long sentAgain() {
     return outbox.sentAgain();
   }
+
+  long seen() {
+    return seen;
+  }
 }

@@ -17,6 +17,7 @@ import java.util.List;
  * @param wireVersion the cluster's wire version, or 0 before the first node has registered
  * @param timeline the timeline of the view
  * @param lossEpoch the last epoch that may have begun without some committed records, or 0 (R3)
+ * @param siteState how far a site switch has come (X1)
  */
 public record ClusterMetadata(
     long lastIncarnation,
@@ -26,7 +27,8 @@ public record ClusterMetadata(
     int forcedNodeId,
     int wireVersion,
     Timeline timeline,
-    long lossEpoch) {
+    long lossEpoch,
+    SiteState siteState) {
   /**
    * The maximum number of registrations. It allows two processes, a member and its replacement, for
    * each of the 16 nodes that a register can list.
@@ -35,7 +37,7 @@ public record ClusterMetadata(
 
   /** The metadata of a new register. */
   public static final ClusterMetadata NEW =
-      new ClusterMetadata(0, null, List.of(), 0, -1, 0, Timeline.ROOT, 0);
+      new ClusterMetadata(0, null, List.of(), 0, -1, 0, Timeline.ROOT, 0, SiteState.STEADY);
 
   /**
    * Returns a copy with the incarnation and cluster configuration of a newly registered process.
@@ -49,7 +51,8 @@ public record ClusterMetadata(
         forcedNodeId,
         wireVersion,
         timeline,
-        lossEpoch);
+        lossEpoch,
+        siteState);
   }
 
   public ClusterMetadata with(List<ProcessRegistration> others) {
@@ -61,7 +64,8 @@ public record ClusterMetadata(
         forcedNodeId,
         wireVersion,
         timeline,
-        lossEpoch);
+        lossEpoch,
+        siteState);
   }
 
   /**
@@ -95,7 +99,21 @@ public record ClusterMetadata(
         nodeId,
         wireVersion,
         timeline,
-        lossEpoch);
+        lossEpoch,
+        siteState);
+  }
+
+  public ClusterMetadata with(SiteState next) {
+    return new ClusterMetadata(
+        lastIncarnation,
+        configuration,
+        registrations,
+        followedId,
+        forcedNodeId,
+        wireVersion,
+        timeline,
+        lossEpoch,
+        next);
   }
 
   /** Returns a copy with the given wire version. */
@@ -108,7 +126,8 @@ public record ClusterMetadata(
         forcedNodeId,
         version,
         timeline,
-        lossEpoch);
+        lossEpoch,
+        siteState);
   }
 
   /** Returns a copy in the given timeline, with the given {@link #lossEpoch}. */
@@ -121,7 +140,8 @@ public record ClusterMetadata(
         forcedNodeId,
         wireVersion,
         next,
-        nextLossEpoch);
+        nextLossEpoch,
+        siteState);
   }
 
   /**

@@ -17,6 +17,7 @@ import java.util.List;
  * @param wireVersion the cluster's wire version, or 0 if unknown
  * @param timeline the timeline of the view
  * @param lossEpoch the last epoch that may have begun without some committed records, or 0 (R3)
+ * @param siteState how far a site switch has come (X1)
  */
 public record StoredView(
     long registerId,
@@ -26,15 +27,24 @@ public record StoredView(
     int forcedNodeId,
     int wireVersion,
     Timeline timeline,
-    long lossEpoch) {
+    long lossEpoch,
+    SiteState siteState) {
   /** The value for a directory that has never received a view. */
   public static final StoredView NONE =
-      new StoredView(0, View.NONE, List.of(), List.of(), -1, 0, Timeline.ROOT, 0);
+      new StoredView(0, View.NONE, List.of(), List.of(), -1, 0, Timeline.ROOT, 0, SiteState.STEADY);
 
   /** Returns a copy with the given view. */
   public StoredView with(View other) {
     return new StoredView(
-        registerId, other, former, registrations, forcedNodeId, wireVersion, timeline, lossEpoch);
+        registerId,
+        other,
+        former,
+        registrations,
+        forcedNodeId,
+        wireVersion,
+        timeline,
+        lossEpoch,
+        siteState);
   }
 
   public StoredView with(List<ProcessRegistration> others) {
@@ -46,7 +56,8 @@ public record StoredView(
         forcedNodeId,
         wireVersion,
         timeline,
-        lossEpoch);
+        lossEpoch,
+        siteState);
   }
 
   /**

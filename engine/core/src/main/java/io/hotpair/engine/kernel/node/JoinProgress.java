@@ -56,11 +56,14 @@ public final class JoinProgress {
     this.snapshots = snapshots;
   }
 
-  /** Returns whether this node is outside the view. An observer counts only while it is behind. */
+  /**
+   * Returns whether this node is outside the view. An observer or an inactive node counts only
+   * while it is behind.
+   */
   public boolean isJoining() {
     return protocol.isOutside()
         && protocol.isFollowing()
-        && (protocol.role() != NodeRole.OBSERVER
+        && ((protocol.role() != NodeRole.OBSERVER && !protocol.isInactive())
             || !protocol.isNear()
             || protocol.alignment().needsSnapshot()
             || pipeline.isRestoring());

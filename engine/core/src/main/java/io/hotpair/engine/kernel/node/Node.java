@@ -209,6 +209,7 @@ public final class Node implements AutoCloseable {
       protocol.observe();
     }
     if (register != null) {
+      protocol.sites().configure(setup.sites(), register::kept);
       protocol.newcomers().noteIn(register);
       protocol.peers().registrationTest(register::isStorageKnown);
     }
@@ -291,6 +292,9 @@ public final class Node implements AutoCloseable {
 
   private void onTick(long nowNs) {
     views.startEpochIfDue();
+    if (protocol.isInactive()) {
+      protocol.probation().onInactive();
+    }
     if (protocol.probation().onTick(protocol.isMember(), protocol.primarySilentNs(nowNs), nowNs)) {
       ports.events().onProbation(protocol.probation().lengthNs());
     }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node;
 
+import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.engine.kernel.node.membership.StoredRegister;
 import io.hotpair.engine.kernel.outputs.LaggingFeeds;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
@@ -21,9 +22,19 @@ public record NodeSetup(
     boolean isObserver,
     Collection<Integer> nodeIds,
     @Nullable StoredRegister register,
-    @Nullable OutputPorts outputs) {
+    @Nullable OutputPorts outputs,
+    Sites sites) {
   /** For a node that stores no view and sends no outputs, as in a warm-up. */
   public static final NodeSetup SCRATCH = new NodeSetup(false, List.of(), null, null);
+
+  /** For a cluster without sites. */
+  public NodeSetup(
+      boolean isObserver,
+      Collection<Integer> nodeIds,
+      @Nullable StoredRegister register,
+      @Nullable OutputPorts outputs) {
+    this(isObserver, nodeIds, register, outputs, Sites.NONE);
+  }
 
   /**
    * The storage of a node's outputs.

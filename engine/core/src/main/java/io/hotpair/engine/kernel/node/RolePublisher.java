@@ -46,6 +46,7 @@ final class RolePublisher {
   }
 
   void onView(View view) {
+    sharedRole.isInactive(protocol.isInactive());
     sharedRole.view(view, protocol.role(), protocol.self().nodeId());
     events.onView(view, protocol.role());
     publish();
@@ -56,7 +57,8 @@ final class RolePublisher {
     if (protocol.isOutside()) {
       sharedRole.heldByPrimary(protocol.alignment().heldByPrimary());
     }
-    boolean isObserver = protocol.role() == NodeRole.OBSERVER;
+    protocol.sites().onJournal(journal.epochs());
+    boolean isObserver = protocol.role() == NodeRole.OBSERVER || protocol.isInactive();
     boolean isMember = protocol.role() == NodeRole.HOT || protocol.role() == NodeRole.PRIMARY;
     boolean isAnswering = pipeline.hasStarted() && (isObserver ? isObserving() : isMember);
     boolean isConnected = pipeline.hasStarted() && !isObserver && protocol.isNear();

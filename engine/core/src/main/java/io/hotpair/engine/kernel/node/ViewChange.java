@@ -179,6 +179,7 @@ final class ViewChange {
 
   private void installView(View view) {
     protocol.installView(view);
+    switchoverDelay.across(protocol.sites().roundTripNs());
     startEpochIfDue();
     installedNs = nanoClock.nanoTime();
   }

@@ -7,6 +7,7 @@ import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.Promise;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.RegistrationResponse;
+import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.watchdog.ports.Register;
 import io.hotpair.engine.kernel.watchdog.ports.WatchdogPorts;
@@ -37,12 +38,14 @@ import io.hotpair.engine.kernel.watchdog.views.FirstStart;
 import io.hotpair.engine.kernel.watchdog.views.NextView;
 import io.hotpair.engine.kernel.watchdog.views.RestartCheck;
 import io.hotpair.engine.kernel.watchdog.views.RestartEpoch;
+import io.hotpair.engine.kernel.watchdog.views.SiteSwitchRule;
 import io.hotpair.engine.kernel.watchdog.views.SwitchoverRule;
 import io.hotpair.engine.kernel.watchdog.views.Verdict;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The behavior of the active watchdog, which registers processes, applies the failover rules to the
@@ -76,6 +79,7 @@ final class ActiveRole implements Role {
   private final FirstStart firstStart;
   private final RestartEpoch restartEpoch;
   private final FailoverRule failover;
+  private final SiteSwitchRule siteSwitch;
   private final ViewPublisher publisher;
 
   /**
@@ -115,6 +119,7 @@ final class ActiveRole implements Role {
     restartEpoch = new RestartEpoch(register);
     ColdStart coldStart = new ColdStart(nodes, new RestartCheck(register), registrar, restartEpoch);
     failover = new FailoverRule(nodes, coldStart, timings.endedPatienceNs());
+    siteSwitch = new SiteSwitchRule(roles.roster(), nodes, failover, timeoutNs, nowNs);
     publisher = new ViewPublisher(nodes, this::send, ports.events(), timings);
   }
 
@@ -225,6 +230,12 @@ final class ActiveRole implements Role {
     if (hasNewSuspect || isOverdue || isReviewDue) {
       review(nowNs);
     }
+    if (machine.is(WatchdogState.ACTIVE) && !needsReview) {
+      Verdict.Grant step = siteSwitch.judge(view.get(), siteState(), nowNs);
+      if (step != null) {
+        grant(step, nowNs);
+      }
+    }
     if (roles.isActive()) {
       wire.onTick(nowNs);
       publisher.onTick(view.get(), nowNs);
@@ -329,12 +340,17 @@ final class ActiveRole implements Role {
         next.epoch() > current.epoch() || (next.epoch() == current.epoch() && isSamePrimary(next)),
         "a new primary has a higher epoch");
     List<Member> former = FormerMembers.after(current, register.former(), next);
-    if (startsTimeline || grant.mayLose()) {
+    if (startsTimeline || grant.mayLose() || grant.siteState() != null) {
       ClusterMetadata metadata = register.metadata();
-      metadata =
-          startsTimeline
-              ? AcceptanceRule.start(metadata, next)
-              : metadata.in(metadata.timeline(), next.epoch());
+      if (startsTimeline) {
+        metadata = AcceptanceRule.start(metadata, next);
+      } else if (grant.mayLose()) {
+        metadata = metadata.in(metadata.timeline(), next.epoch());
+      }
+      if (grant.siteState() != null) {
+        metadata = metadata.with(grant.siteState());
+        siteSwitch.restartDeadline(nowNs);
+      }
       register.takeOver(register.id(), register.clusterId(), next, former, metadata);
       cluster.timelines().enter(register.metadata().timeline());
     } else if (!register.compareAndSet(current.version(), next, former)) {
@@ -385,7 +401,7 @@ final class ActiveRole implements Role {
     needsReview = true;
     publisher.sendToAll(view.get(), nowNs);
     ports.sender().flush();
-    cluster.onView(view.get(), nowNs);
+    cluster.onView(view.get(), siteState(), nowNs);
   }
 
   /**
@@ -403,6 +419,7 @@ final class ActiveRole implements Role {
     }
     restartEpoch.onIssued();
     registrar.reset();
+    siteSwitch.restartDeadline(nowNs);
     adopt(first, nowNs);
     if (first.version() > 0) {
       ports.events().granted(first, reason, first.primaryId(), nowNs);
@@ -425,6 +442,23 @@ final class ActiveRole implements Role {
 
   /** See {@link WatchdogProtocol#move}. */
   void switchOver(int fromId, int toId, long nowNs) {
+    if (siteState().isUnderWay()) {
+      throw new IllegalStateException("a site switch is in progress. Try again in a moment");
+    }
+    if (toId >= 0 && cluster.nodes().get(toId).isInactive()) {
+      throw new IllegalStateException(
+          "node " + toId + " is in the inactive site. To move there, run 'hotpair switch'");
+    }
+    grantOnRequest(
+        before -> SwitchoverRule.judge(before, cluster.nodes(), failover, fromId, toId, nowNs),
+        nowNs);
+  }
+
+  /**
+   * Issues the view that an operator's rule makes of the current one, unless the failover rules
+   * need another.
+   */
+  void grantOnRequest(Function<View, Verdict.Grant> rule, long nowNs) {
     View before = view.get();
     review(nowNs);
     if (!machine.is(WatchdogState.ACTIVE) || view.get().version() != before.version()) {
@@ -432,11 +466,15 @@ final class ActiveRole implements Role {
       throw new IllegalStateException(
           blocker.isEmpty() ? "a view change is in progress. Try again in a moment" : blocker);
     }
-    if (!grant(
-        SwitchoverRule.judge(before, cluster.nodes(), failover, fromId, toId, nowNs), nowNs)) {
+    if (!grant(rule.apply(before), nowNs)) {
       throw new IllegalStateException(
           "another watchdog has written to the register. Check 'hotpair status'");
     }
+  }
+
+  @Override
+  public SiteState siteState() {
+    return register.metadata().siteState();
   }
 
   @Override

@@ -1,10 +1,13 @@
 package io.hotpair.engine.kernel.watchdog;
 
+import io.hotpair.engine.kernel.model.SiteState;
+import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.engine.kernel.watchdog.ports.Register;
 import io.hotpair.engine.kernel.watchdog.ports.WatchdogEvents;
 import io.hotpair.engine.kernel.watchdog.ports.WatchdogPorts;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeTable;
 import io.hotpair.engine.kernel.watchdog.suspicion.Progress;
+import io.hotpair.engine.kernel.watchdog.suspicion.SiteWatch;
 import io.hotpair.engine.kernel.watchdog.suspicion.Suspicion;
 import io.hotpair.engine.kernel.watchdog.suspicion.WatchdogTimings;
 import io.hotpair.engine.kernel.watchdog.takeover.Ballots;
@@ -22,8 +25,10 @@ record ObservedCluster(
     Progress progress,
     Ballots ballots,
     Timelines timelines,
-    RegisterCheck registerCheck) {
-  static ObservedCluster create(WatchdogPorts ports, WatchdogTimings timings, long nowNs) {
+    RegisterCheck registerCheck,
+    SiteWatch sites) {
+  static ObservedCluster create(
+      WatchdogPorts ports, Sites configured, WatchdogTimings timings, long nowNs) {
     Register register = ports.register();
     WatchdogEvents events = ports.events();
     NodeTable nodes = new NodeTable(register.nodeIds(), timings, nowNs);
@@ -33,18 +38,24 @@ record ObservedCluster(
     Progress progress = new Progress(nodes, timings, events);
     progress.restart(suspicion.audibleNs(nowNs), nowNs);
     RegisterCheck check = new RegisterCheck(nodes, timelines, events);
-    return new ObservedCluster(nodes, suspicion, progress, new Ballots(register), timelines, check);
+    SiteWatch sites = new SiteWatch(configured, nodes, timings.takeoverPatienceNs());
+    sites.update(register.read(), register.metadata().siteState(), nowNs);
+    return new ObservedCluster(
+        nodes, suspicion, progress, new Ballots(register), timelines, check, sites);
   }
 
   /** Advances the timeouts. Returns whether a node has just become silent or stuck. */
-  boolean onTick(View view, long nowNs) {
+  boolean onTick(View view, SiteState siteState, long nowNs) {
+    sites.update(view, siteState, nowNs);
     boolean hasNewSuspect = suspicion.onTick(view, nowNs);
-    hasNewSuspect |= progress.onTick(view, suspicion.audibleNs(nowNs), nowNs);
+    hasNewSuspect |=
+        progress.onTick(view, siteState.roundTripNs(), suspicion.audibleNs(nowNs), nowNs);
     timelines.onTick(nowNs);
     return hasNewSuspect;
   }
 
-  void onView(View view, long nowNs) {
+  void onView(View view, SiteState siteState, long nowNs) {
+    sites.update(view, siteState, nowNs);
     progress.onView(view, suspicion.audibleNs(nowNs), nowNs);
   }
 }

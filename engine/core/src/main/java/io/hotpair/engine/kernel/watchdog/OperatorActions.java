@@ -5,6 +5,9 @@ import io.hotpair.engine.kernel.model.ClusterMetadata;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.model.ProcessRegistration;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
+import io.hotpair.engine.kernel.model.Site;
+import io.hotpair.engine.kernel.model.SiteState;
+import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.watchdog.ports.WatchdogPorts;
@@ -77,7 +80,15 @@ final class OperatorActions {
         List.copyOf(journals),
         roles.view().get().version(),
         timelines.current(),
-        timelines.oldBuilds());
+        timelines.oldBuilds(),
+        leftSite(chosen.nodeId()),
+        cluster.sites().timestampNs(chosen.nodeId(), chosen.end()));
+  }
+
+  /** Returns the site that a promotion of this node would leave, or null (X2). */
+  private Site leftSite(int nodeId) {
+    Sites sites = roles.roster().sites();
+    return sites.exist() ? sites.other(sites.of(nodeId)) : null;
   }
 
   private PromotionPlan.Journal journal(NodeWatch node, long nowNs) {
@@ -192,7 +203,8 @@ final class OperatorActions {
     View view =
         NextView.forced(Ballot.base(ballot), new Member(nodeId, node.report().incarnation()));
     RegisterContent content = roles.current().forcedContent(ballot, view, nowNs);
-    ClusterMetadata metadata = content.metadata().starting(timelines.afterAll(view.epoch()));
+    ClusterMetadata metadata =
+        content.metadata().starting(timelines.afterAll(view.epoch())).with(SiteState.STEADY);
     roles.activate(content.with(view, metadata), GrantReason.FORCED, nowNs);
     ports.events().forced(view, OperatorTexts.loss(plan), nowNs);
     return true;
@@ -241,7 +253,8 @@ final class OperatorActions {
     }
   }
 
-  private static boolean isAlive(NodeWatch node, long nowNs) {
-    return node.isAlive(node.report().incarnation(), nowNs);
+  /** A node's own timeout may be longer than the wait that has blocked the watchdog. */
+  private boolean isAlive(NodeWatch node, long nowNs) {
+    return node.isAlive(node.report().incarnation(), nowNs) && cluster.sites().isFresh(node, nowNs);
   }
 }

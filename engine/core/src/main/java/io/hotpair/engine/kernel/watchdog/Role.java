@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.watchdog;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.Promise;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
+import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.watchdog.status.OperatorDecision;
 import io.hotpair.engine.kernel.watchdog.status.TableSize;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeReport;
@@ -27,6 +28,9 @@ sealed interface Role permits ActiveRole, StandbyRole {
 
   /** Checks deadlines and sends what is due. */
   void onTick(boolean hasNewSuspect, long nowNs);
+
+  /** The site state of the newest known view. */
+  SiteState siteState();
 
   /** The cluster's wire protocol version, or 0 before the first node has registered. */
   int wireVersion();

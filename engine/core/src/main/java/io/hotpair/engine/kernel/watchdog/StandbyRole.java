@@ -5,6 +5,8 @@ import io.hotpair.engine.kernel.model.ClusterMetadata;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.Promise;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
+import io.hotpair.engine.kernel.model.SiteState;
+import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.watchdog.ports.Register;
 import io.hotpair.engine.kernel.watchdog.ports.WatchdogPorts;
@@ -269,7 +271,16 @@ final class StandbyRole implements Role {
     return promises.isFresh(answer, nowNs)
         && (quorum.isOperatorVouching()
             || !hearsActiveWatchdog(answer)
-            || failover.isOverdue(nowNs));
+            || failover.isOverdue(nowNs)
+            || isAskedToTakeOver());
+  }
+
+  /** Returns whether the active watchdog is in the inactive site, and this one is not (X1). */
+  private boolean isAskedToTakeOver() {
+    Sites sites = roles.roster().sites();
+    return sites.exist()
+        && siteState().phase() == SiteState.Phase.HANDING_OVER
+        && sites.active(learned.view(), siteState()).has(roles.roster().speakerId());
   }
 
   /**
@@ -387,6 +398,11 @@ final class StandbyRole implements Role {
 
   private boolean hearsActiveWatchdog(Answer answer) {
     return answer.promise().silentNs() < timeoutNs;
+  }
+
+  @Override
+  public SiteState siteState() {
+    return learned.siteState();
   }
 
   @Override

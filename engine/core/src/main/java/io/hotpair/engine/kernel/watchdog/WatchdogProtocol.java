@@ -54,6 +54,7 @@ public final class WatchdogProtocol {
   private final Roles roles;
   private final Timelines timelines;
   private final OperatorActions operator;
+  private final SiteActions sites;
   private final LastSeenRecorder lastSeen;
 
   /** Validates the timings, and initializes the watchdog from the register's content. */
@@ -66,7 +67,7 @@ public final class WatchdogProtocol {
       long nowNs) {
     timings.conclude();
     ports = new WatchdogPorts(register, sender, events);
-    cluster = ObservedCluster.create(ports, timings, nowNs);
+    cluster = ObservedCluster.create(ports, roster.sites(), timings, nowNs);
     nodes = cluster.nodes();
     timelines = cluster.timelines();
     suspicion = cluster.suspicion();
@@ -74,6 +75,7 @@ public final class WatchdogProtocol {
     lastSeen = new LastSeenRecorder(register, nodes, timings.noteIntervalNs(), nowNs);
     roles = new Roles(ports, cluster, roster, timings, nowNs);
     operator = new OperatorActions(ports, cluster, roles);
+    sites = new SiteActions(cluster, roles);
   }
 
   /** Sets the tie-breaker between equally advanced successors. The default is the lowest id. */
@@ -112,7 +114,7 @@ public final class WatchdogProtocol {
       return;
     }
     if (!request.isObserver() && nodes.find(request.nodeId()) != null) {
-      suspicion.onClaim(nowNs);
+      suspicion.onClaim(nodes.get(request.nodeId()), nowNs);
       cluster.ballots().observe(request);
       timelines.onBuild(request.nodeId(), request.wire().newest());
       if (!timelines.onNode(
@@ -195,7 +197,7 @@ public final class WatchdogProtocol {
    * WatchdogTimings#ownStallNs()}, after passing in all received messages.
    */
   public void onTick(long nowNs) {
-    boolean hasNewSuspect = cluster.onTick(view(), nowNs);
+    boolean hasNewSuspect = cluster.onTick(view(), roles.current().siteState(), nowNs);
     roles.current().onTick(hasNewSuspect, nowNs);
     lastSeen.onTick(view(), nowNs);
     Invariants.check(roles.isActive() == state().isActive(), "the role matches the state");
@@ -379,6 +381,11 @@ public final class WatchdogProtocol {
     sizes.add(new TableSize("former members", register.former().size(), nodes.all().length));
     sizes.add(cluster.registerCheck().tableSize());
     return sizes;
+  }
+
+  /** The sites, and the switch between them. */
+  public SiteActions sites() {
+    return sites;
   }
 
   /** The observers. */

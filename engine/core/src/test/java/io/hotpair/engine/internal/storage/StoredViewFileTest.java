@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.wire.PromiseFrame;
+import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.protocol.Member;
@@ -60,7 +61,8 @@ class StoredViewFileTest {
   void shouldStoreATimelineInAFormThatOlderBuildsRefuse(@TempDir Path node) throws IOException {
     View view = new View(9, 9, 0, List.of(new Member(0, 1)));
     StoredView stored =
-        new StoredView(1, view, List.of(), List.of(), -1, 6, new Timeline(9, List.of()), 9);
+        new StoredView(
+            1, view, List.of(), List.of(), -1, 6, new Timeline(9, List.of()), 9, SiteState.STEADY);
     try (StoredViewFile file = StoredViewFile.open(node)) {
       file.write(stored, null);
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.ClusterMetadata;
 import io.hotpair.engine.kernel.model.ProcessRegistration;
+import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
@@ -71,7 +72,8 @@ class RegisterMetadataTest {
         1,
         5,
         new Timeline(9, List.of(7L, 5L)),
-        11);
+        11,
+        new SiteState(SiteState.Phase.SWITCHING, 1, 30_000_000));
   }
 
   /** Copies the open register, to capture what is on disk now. */

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.ClusterMetadata;
+import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
 import io.hotpair.engine.protocol.Member;
@@ -75,7 +76,8 @@ class RegisterMigrationTest {
       assertEquals(VIEW, register.read());
       assertEquals(List.of(), register.former());
       assertEquals(
-          new ClusterMetadata(NODE_0.incarnation(), null, List.of(), 0, -1, 0, Timeline.ROOT, 0),
+          new ClusterMetadata(
+              NODE_0.incarnation(), null, List.of(), 0, -1, 0, Timeline.ROOT, 0, SiteState.STEADY),
           register.metadata());
       assertFalse(register.isMoved());
       clusterId = register.clusterId();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.ProcessRegistration;
+import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.model.Timeline;
@@ -38,7 +39,8 @@ class ViewFrameTest {
 
     StoredView fitted =
         ViewFrame.fit(
-            new StoredView(1, view, List.of(former), registrations, -1, 4, Timeline.ROOT, 0),
+            new StoredView(
+                1, view, List.of(former), registrations, -1, 4, Timeline.ROOT, 0, SiteState.STEADY),
             MAX_BODY_LENGTH);
 
     assertTrue(
@@ -67,12 +69,14 @@ class ViewFrameTest {
             -1,
             4,
             timeline,
-            11);
+            11,
+            new SiteState(SiteState.Phase.REVERSING, 0, 30_000_000));
     ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
     PromiseFrame.encode(bytes, stored, original);
     StoredView read = PromiseFrame.decode(bytes.byteArray());
     assertEquals(timeline, read.timeline());
     assertEquals(11, read.lossEpoch());
+    assertEquals(stored.siteState(), read.siteState());
     assertEquals(5, read.wireVersion(), "a cluster at version 4 continues at version 5");
     assertNotEquals(read.storage(original).label(), read.storage(copy).label());
   }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.Position;
+import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.engine.kernel.watchdog.registration.Roster;
 import io.hotpair.engine.kernel.watchdog.status.BlockerTexts;
 import io.hotpair.engine.kernel.watchdog.status.Reason;
@@ -26,7 +27,9 @@ class BootstrapTest {
     for (FakeDirectory directory : site.directories) {
       directory.wasEmptied = directory.clusterId == 0; // so that it ignores polls, like a real one
     }
-    site.roster = new Roster(Set.of(), number + 1, number, FakeProcess.FIRST_WIRE, isBootstrapping);
+    site.roster =
+        new Roster(
+            Set.of(), number + 1, number, FakeProcess.FIRST_WIRE, isBootstrapping, Sites.NONE);
     site.startWatchdog();
     return site;
   }

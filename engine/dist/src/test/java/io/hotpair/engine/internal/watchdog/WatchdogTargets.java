@@ -4,6 +4,7 @@ import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.ClusterMetadata;
 import io.hotpair.engine.kernel.model.LastSeen;
 import io.hotpair.engine.kernel.model.Position;
+import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
@@ -67,7 +68,8 @@ public final class WatchdogTargets {
             -1,
             4,
             Timeline.ROOT,
-            0);
+            0,
+            SiteState.STEADY);
     RegisterSlot slot =
         new RegisterSlot(
             1, kept.view(), kept.former(), new SlotMetadata(5, MessageTargets.HOME, metadata));

@@ -14,6 +14,7 @@ import io.hotpair.engine.lab.drill.Fault;
 import io.hotpair.engine.lab.drill.KillTarget;
 import io.hotpair.engine.lab.drill.RestoreDrill;
 import io.hotpair.engine.lab.drill.Screen;
+import io.hotpair.engine.lab.drill.SiteDrill;
 import io.hotpair.engine.lab.drill.TradingSystem;
 import io.hotpair.engine.lab.drill.WarmUpPlan;
 import io.hotpair.engine.lab.harness.SystemLayout;
@@ -72,7 +73,10 @@ public final class DrillCommand extends Subcommand {
   private static final int MAX_WATCHDOGS = 9;
   private static final String HERE = "127.0.0.1";
   private static final int RESTORE_FLOW_SECONDS = 5;
-  private static final List<String> NOT_WITH_RESTORE =
+  private static final int SITES_FLOW_SECONDS = 60;
+  private static final List<String> NOT_WITH_RESTORE = List.of("--json", "--netns", "--sites");
+  private static final List<String> NOT_WITH_SITES = List.of("--nodes", "--watchdogs", "--channel");
+  private static final List<String> ONLY_WITH_KILLS =
       List.of(
           "--system",
           "--kill",
@@ -83,10 +87,8 @@ public final class DrillCommand extends Subcommand {
           "--at",
           "--restart-after",
           "--repeat",
-          "--json",
           "--html",
-          "--history",
-          "--netns");
+          "--history");
 
   @Mixin private SettingsOptions options;
   @Mixin private ServiceOptions service;
@@ -108,7 +110,7 @@ public final class DrillCommand extends Subcommand {
       paramLabel = "RATE",
       description =
           "Operations per second. Default: the highest rate that the machine holds during the"
-              + " warm-up, up to 10000, or up to 1000 with --system. With --restore: 1000.")
+              + " warm-up, up to 10000, or up to 1000 with --system. With --restore or --sites: 1000.")
   private Long givenRate;
 
   @Option(
@@ -258,24 +260,40 @@ public final class DrillCommand extends Subcommand {
               + " subscribers.")
   private boolean isRestoring;
 
+  @Option(
+      names = "--sites",
+      description =
+          "Practise a change of site instead, with four nodes and two watchdogs: switch and back, then lose the active site, promote the other,"
+              + " and let the first return. With --netns, the sites are 30 ms apart.")
+  private boolean isOfSites;
+
   @Override
   public Integer call() throws Exception {
     if (isRestoring) {
-      checkRestore();
+      refuse("--restore", NOT_WITH_RESTORE);
+    }
+    if (isRestoring || isOfSites) {
+      refuse(isRestoring ? "--restore" : "--sites", ONLY_WITH_KILLS);
+    }
+    if (isOfSites) {
+      refuse("--sites", NOT_WITH_SITES);
     }
     DrillPlan plan = plan();
     EndSignals.handle(Thread.currentThread()::interrupt);
     if (isRestoring) {
       return RestoreDrill.run(plan, out()) ? 0 : 1;
     }
+    if (isOfSites) {
+      return SiteDrill.run(plan, out()) ? 0 : 1;
+    }
     boolean isTerminal = System.getenv("HOTPAIR_TERMINAL") != null;
     return Drill.run(plan, new Screen(out(), isTerminal, isVerbose)).isOk() ? 0 : 1;
   }
 
-  private void checkRestore() {
-    for (String option : NOT_WITH_RESTORE) {
+  private void refuse(String kind, List<String> others) {
+    for (String option : others) {
       if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
-        throw new ParameterException(spec.commandLine(), option + " does not work with --restore");
+        throw new ParameterException(spec.commandLine(), option + " does not work with " + kind);
       }
     }
   }
@@ -325,7 +343,7 @@ public final class DrillCommand extends Subcommand {
   private DrillPlan plan() {
     checkSystem();
     KillTarget usual = isOfSystem() ? KillTarget.HOST : KillTarget.PRIMARY;
-    long defaultRate = isRestoring ? RESTORE_RATE : isOfSystem() ? SYSTEM_RATE : RATE;
+    long defaultRate = isRestoring || isOfSites ? RESTORE_RATE : isOfSystem() ? SYSTEM_RATE : RATE;
     long rate = givenRate != null ? givenRate : defaultRate;
     OptionChecks.requireIn(spec, "--rate", rate, 1, MAX_RATE);
     OptionChecks.require(spec, at > 0 && at < 1, "--at " + at, "above 0 and below 1");
@@ -345,7 +363,7 @@ public final class DrillCommand extends Subcommand {
     OptionChecks.requireWritable("--html", html);
     OptionChecks.requireWritable("--history", history);
     Optional<SystemLayout> system = options.systemName().map(this::layout);
-    Settings settings = observed(settings(system), killed);
+    Settings settings = observed(settings(system), killed).with(Setting.SITES, "");
     ServiceKind carried = system.map(SystemLayout::entry).orElseGet(() -> ServiceKind.of(settings));
     Optional<Path> file = flow.fileFor(carried);
     return new DrillPlan(
@@ -384,8 +402,8 @@ public final class DrillCommand extends Subcommand {
   }
 
   private long defaultCount(long rate, KillTarget killed) {
-    if (isRestoring) {
-      return Math.min(MAX_COUNT, rate * RESTORE_FLOW_SECONDS);
+    if (isRestoring || isOfSites) {
+      return Math.min(MAX_COUNT, rate * (isOfSites ? SITES_FLOW_SECONDS : RESTORE_FLOW_SECONDS));
     }
     int seconds = killed.isInTurn() ? SECONDS_PER_SUCCESSION : SECONDS_PER_KILL;
     return Math.min(MAX_COUNT, rate * Math.max(FLOW_SECONDS, repeat * seconds));

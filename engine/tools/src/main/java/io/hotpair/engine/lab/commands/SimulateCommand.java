@@ -81,7 +81,7 @@ public final class SimulateCommand extends Subcommand {
               + " must keep committing. long-life: hundreds of restarts, takeovers and sessions, "
               + "with size limits checked. recovery: an operator runs promote and accept, and "
               + "only the announced loss is allowed. system: two clusters with such faults, joined"
-              + " by a link or by a cycle of links.")
+              + " by a link or by a cycle of links. site-switch and site-loss add a site with two nodes and a watchdog. An operator switches between the sites under transient faults, or recovers from the loss of one.")
   private List<RunKind> kinds = List.of(RunKind.values());
 
   @Option(

@@ -17,6 +17,7 @@ import io.hotpair.engine.lab.simulator.scripts.PermanentFaults;
 import io.hotpair.engine.lab.simulator.scripts.QuietHours;
 import io.hotpair.engine.lab.simulator.scripts.Recoveries;
 import io.hotpair.engine.lab.simulator.scripts.Scenarios;
+import io.hotpair.engine.lab.simulator.scripts.SiteChanges;
 import io.hotpair.engine.lab.simulator.scripts.Systems;
 import io.hotpair.engine.lab.simulator.service.UserService;
 import java.util.ArrayList;
@@ -183,7 +184,12 @@ public final class Simulator {
 
   /** Takes a run through its phases. The scenario may be null. */
   private static void play(SimRun sim, RunKind kind, Consumer<Scenarios> scenario) {
-    if (kind == RunKind.LONG_LIFE) {
+    SiteChanges sites = kind.hasSites() ? new SiteChanges(sim, sim.newRandom()) : null;
+    if (kind == RunKind.SITE_SWITCH) {
+      sites.switchUnderFaults();
+    } else if (kind == RunKind.SITE_LOSS) {
+      sites.loseSites();
+    } else if (kind == RunKind.LONG_LIFE) {
       new LongLife(sim, sim.newRandom()).run();
     } else if (kind == RunKind.RECOVERY) {
       new Recoveries(sim, sim.newRandom()).run();
@@ -197,6 +203,9 @@ public final class Simulator {
       new PermanentFaults(sim, sim.newRandom()).run();
     }
     sim.heal();
+    if (sites != null) {
+      sites.switchWithoutFaults();
+    }
     QuietHours.run(sim, sim.newRandom());
     new LateIncidents(sim, sim.newRandom()).run();
   }

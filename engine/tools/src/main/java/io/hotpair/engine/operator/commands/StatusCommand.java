@@ -10,6 +10,7 @@ import io.hotpair.engine.internal.status.ProcessState;
 import io.hotpair.engine.internal.watchdog.Drains;
 import io.hotpair.engine.kernel.model.ViewNumbers;
 import io.hotpair.engine.operator.console.ShownProcess;
+import io.hotpair.engine.operator.console.SiteStatus;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.report.Json;
 import java.util.List;
@@ -90,6 +91,7 @@ public final class StatusCommand extends Subcommand {
       state.links().forEach(this::printLink);
     } else {
       printWatchdog(state, names);
+      SiteStatus.of(shown).ifPresent(sites -> out().println("  sites: " + sites.text()));
     }
     out().println("  build: " + state.process().build());
     if (state.isNode()) {

@@ -25,7 +25,15 @@ final class HostMetrics {
   private static final double NS_PER_S = 1e9;
   private static final double US_PER_S = 1e6;
   private static final List<String> ROLES =
-      List.of("primary", "hot", "catching up", "recovering", "observer", "silent", "unknown");
+      List.of(
+          "primary",
+          "hot",
+          "catching up",
+          "recovering",
+          "observer",
+          "inactive",
+          "silent",
+          "unknown");
 
   private final Metrics metrics = new Metrics();
 
@@ -76,6 +84,7 @@ final class HostMetrics {
       times.ifPresent(reading -> addTimes(reading, of));
     } else {
       addWatchdog(state, of, labels);
+      SiteStatus.of(shown).ifPresent(sites -> addSites(sites, labels));
       metrics.summary(
           Metric.WATCHDOG_FAILOVER, of, failovers.count(), failovers.sumNs() / NS_PER_S);
     }
@@ -146,6 +155,19 @@ final class HostMetrics {
 
   private void histogram(Metric metric, Labels of, WaitTimes.Counted waits) {
     metrics.histogram(metric, of, waits.boundsSeconds(), waits.counts(), waits.sumNs() / NS_PER_S);
+  }
+
+  private void addSites(SiteStatus sites, Labels pair) {
+    Labels active = pair.add("site", sites.active());
+    Labels inactive = pair.add("site", sites.inactive());
+    metrics.add(Metric.SITE_ACTIVE, active, 1);
+    metrics.add(Metric.SITE_ACTIVE, inactive, 0);
+    if (sites.lag().isPresent() && sites.lagNs().isPresent()) {
+      metrics.add(Metric.SITE_LAG_RECORDS, active, 0);
+      metrics.add(Metric.SITE_LAG_RECORDS, inactive, (double) sites.lag().getAsLong());
+      metrics.add(Metric.SITE_LAG_SECONDS, active, 0);
+      metrics.add(Metric.SITE_LAG_SECONDS, inactive, sites.lagNs().getAsLong() / NS_PER_S);
+    }
   }
 
   private void addWatchdog(ProcessState state, Labels of, Labels pair) {

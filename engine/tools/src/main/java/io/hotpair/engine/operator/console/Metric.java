@@ -186,6 +186,21 @@ public enum Metric {
       "hotpair_watchdog_node_lag_records",
       "Records between the node's applied position and the longest journal.",
       List.of("cluster", "node")),
+  SITE_ACTIVE(
+      Type.GAUGE,
+      "hotpair_site_active",
+      "1 if the site is active, according to this watchdog.",
+      List.of("cluster", "site")),
+  SITE_LAG_RECORDS(
+      Type.GAUGE,
+      "hotpair_site_lag_records",
+      "Committed records that no node of the site has. Absent while the primary is silent.",
+      List.of("cluster", "site")),
+  SITE_LAG_SECONDS(
+      Type.GAUGE,
+      "hotpair_site_lag_seconds",
+      "How long the site takes to get a committed record, as the watchdog sees it.",
+      List.of("cluster", "site")),
   WATCHDOG_NODE_SILENT(
       Type.GAUGE,
       "hotpair_watchdog_node_silent_seconds",

@@ -99,7 +99,7 @@ public final class ServerMonitor implements AutoCloseable {
     if (status.isStalled()) {
       return Optional.of("the node is stalled");
     }
-    if (isObserver) {
+    if (isObserver || status.isInactive()) {
       return status.view().version() > 0
           ? Optional.empty()
           : Optional.of("the observer has no view");

@@ -4,8 +4,10 @@ import io.hotpair.engine.command.SettingsOptions;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
+import io.hotpair.engine.internal.host.SiteSettings;
 import io.hotpair.engine.internal.host.TopologySettings;
 import io.hotpair.engine.internal.host.WatchdogHosts;
+import io.hotpair.engine.kernel.model.Site;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -117,7 +119,9 @@ public record ShownPair(String component, Settings settings, List<String> hostNa
         seen.contains("node-" + id)
             && (isOfSystem || settings.get(Setting.NODE_ID).equals(Integer.toString(id)));
     String command = command("node", fitsAllHosts() || isOwn, isOfSystem ? " --host " + name : "");
-    return Map.of("name", name, "host", host, "start", command);
+    Site site = SiteSettings.of(settings).of(id);
+    return Map.of(
+        "name", name, "host", host, "start", command, "site", site == null ? "" : site.name());
   }
 
   /**

@@ -74,6 +74,7 @@ public record ShownProcess(String name, ProcessState state, Settings settings) {
     Map<String, Object> object = state.toJson();
     object.put("name", name);
     storage.ifPresent(it -> object.put("storage", it.toJson()));
+    SiteStatus.of(this).ifPresent(sites -> object.put("sites", sites.text()));
     return object;
   }
 }

@@ -5,6 +5,9 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.ClientKeysFile;
 import io.hotpair.engine.internal.host.HeartbeatInterval;
 import io.hotpair.engine.internal.host.KeyFile;
+import io.hotpair.engine.internal.host.SiteSettings;
+import io.hotpair.engine.kernel.model.ProcessIds;
+import io.hotpair.engine.kernel.model.Site;
 import io.hotpair.transport.channel.ChannelSpec;
 import io.hotpair.transport.channel.Channels;
 import io.hotpair.transport.channel.StreamKind;
@@ -19,6 +22,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Compares two hosts' settings and keys. It sends only a key's id, as every signed datagram does.
@@ -36,6 +41,7 @@ final class Agreement {
           Setting.MULTICAST_GROUP.key(),
           Setting.NODES.key(),
           Setting.OBSERVERS.key(),
+          Setting.SITES.key(),
           Setting.WATCHDOGS.key());
 
   private static final List<Setting> CLUSTER_WIDE =
@@ -58,6 +64,9 @@ final class Agreement {
     }
     if (setup.role() != Setup.Role.CLIENT) {
       put(Setting.OBSERVERS.key(), addresses(setup, topology.observerIds()));
+      put(
+          Setting.SITES.key(),
+          SiteSettings.of(settings).all().stream().map(Agreement::describe).toList());
       put(Setting.WATCHDOGS.key(), topology.watchdogs().stream().map(Agreement::resolved).toList());
       advise(
           Setting.HEARTBEAT_INTERVAL_US,
@@ -154,5 +163,12 @@ final class Agreement {
     String text = "The key id is " + id + " there, but " + own.get(KEY) + " here.";
     String remedy = isClient ? ", or add the client to hotpair.client.keys." : ".";
     return Finding.fail(KEY, text + " Use the same hotpair.key.file" + remedy);
+  }
+
+  private static String describe(Site site) {
+    return IntStream.range(0, ProcessIds.LIMIT)
+        .filter(site::has)
+        .mapToObj(ProcessIds::word)
+        .collect(Collectors.joining(" ", site.name() + " = ", ""));
   }
 }

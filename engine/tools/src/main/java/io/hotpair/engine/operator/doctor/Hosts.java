@@ -1,6 +1,9 @@
 package io.hotpair.engine.operator.doctor;
 
 import io.hotpair.engine.config.SettingsException;
+import io.hotpair.engine.kernel.model.ProcessIds;
+import io.hotpair.engine.kernel.model.Site;
+import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.transport.channel.Topology;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -10,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The resolved addresses of a cluster. Processes with the same address share one doctor. */
@@ -51,6 +55,22 @@ record Hosts(Topology topology, Map<Integer, InetAddress> replicas, List<InetAdd
 
   boolean hasNode(InetAddress host) {
     return topology.nodeIds().stream().map(replicas::get).anyMatch(host::equals);
+  }
+
+  /** Returns whether the hosts are servers, and no site has them all. */
+  boolean areInTwoSites(Sites sites, List<InetAddress> ends) {
+    return sites.exist()
+        && sites.all().stream().noneMatch(site -> hostsOf(site).containsAll(ends))
+        && sites.all().stream().allMatch(site -> ends.stream().anyMatch(hostsOf(site)::contains));
+  }
+
+  private List<InetAddress> hostsOf(Site site) {
+    return Stream.concat(
+            replicas.keySet().stream().filter(site::has).map(replicas::get),
+            IntStream.range(0, watchdogs.size())
+                .filter(number -> site.has(ProcessIds.watchdog(number)))
+                .mapToObj(watchdogs::get))
+        .toList();
   }
 
   String name(InetAddress host) {

@@ -2,6 +2,7 @@ package io.hotpair.engine.operator.doctor;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.host.SiteSettings;
 import io.hotpair.engine.internal.launch.ReplicaSettings;
 import io.hotpair.engine.kernel.node.membership.PeerTimeouts;
 import java.net.InetAddress;
@@ -21,9 +22,14 @@ record Timing(Setup setup, InetAddress peer, Probe.Sample sample) {
     String text = "The fastest took " + Finding.millis(sample.roundTripNs()) + ".";
     Hosts hosts = setup.hosts();
     List<InetAddress> ends = List.of(setup.address(), peer);
+    boolean isLocal = !hosts.areInTwoSites(SiteSettings.of(setup.settings()), ends);
+    text +=
+        isLocal
+            ? ""
+            : " That host is in the other site, so commits wait for it only during a switch.";
     long timeoutNs = setup.settings().getDuration(Setting.PATIENCE_FLOOR_US).toNanos();
     long admissionNs = ReplicaSettings.timeoutsOf(setup.settings()).answerNs();
-    if (sample.roundTripNs() >= admissionNs && ends.stream().allMatch(hosts::hasNode)) {
+    if (isLocal && sample.roundTripNs() >= admissionNs && ends.stream().allMatch(hosts::hasNode)) {
       return Finding.fail(
           check,
           text
@@ -35,7 +41,8 @@ record Timing(Setup setup, InetAddress peer, Probe.Sample sample) {
                   * 1000
               + " on every node and watchdog, or make one of the nodes an observer.");
     }
-    if (2 * sample.roundTripNs() > timeoutNs
+    if (isLocal
+        && 2 * sample.roundTripNs() > timeoutNs
         && ends.stream().allMatch(end -> hosts.hasNode(end) || hosts.watchdogs().contains(end))) {
       return Finding.warn(
           check,

@@ -1,5 +1,6 @@
 package io.hotpair.engine.operator.console;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.testing.Await;
@@ -62,7 +63,9 @@ class PrometheusIT {
   }
 
   private void awaitAnswer(String query, String part, boolean isThere) {
-    Await.COMMANDS.state(() -> ask(query), answer -> answer.contains(part) == isThere);
+    assertDoesNotThrow(
+        () -> Await.COMMANDS.state(() -> ask(query), answer -> answer.contains(part) == isThere),
+        query);
   }
 
   @Test
@@ -103,8 +106,8 @@ class PrometheusIT {
             .matcher(json)
             .results()
             .map(found -> found.group(1).replace("\\\"", "\"").replace("=\"$cluster\"", "=~\".+\""))
-            // This system has no link and no gateway, and a sandbox may hide the kernel's clock.
-            .filter(query -> !query.matches(".*hotpair_(link|gateway|clock_synchronized).*"))
+            // This system has no link, gateway or site, and a sandbox may hide the kernel's clock.
+            .filter(query -> !query.matches(".*hotpair_(link|gateway|site|clock_synchronized).*"))
             .toList();
     assertTrue(queries.size() > 10, () -> "too few: " + queries);
     return queries;

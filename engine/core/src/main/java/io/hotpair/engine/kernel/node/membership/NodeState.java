@@ -30,7 +30,7 @@ public enum NodeState {
   PROMOTED,
   /** The node is the primary, and assigns sequence numbers. */
   SEQUENCING,
-  /** The node replicates the cluster without ever being a member (P12). */
+  /** The node replicates the cluster as an observer (P12), or in the inactive site (X1). */
   OBSERVING;
 
   public static NodeState of(ReplicaProtocol protocol, boolean isReplayed) {
@@ -38,7 +38,7 @@ public enum NodeState {
     if (role == NodeRole.RECOVERING) {
       return RECOVERING;
     }
-    if (isReplayed && protocol.isAligned()) {
+    if (isReplayed && protocol.isAligned() && !protocol.isInactive()) {
       return switch (role) {
         case PRIMARY -> SEQUENCING;
         case HOT -> HOT;
@@ -54,6 +54,6 @@ public enum NodeState {
     if (!isReplayed) {
       return REPLAYING;
     }
-    return role == NodeRole.OBSERVER ? OBSERVING : CATCHING_UP;
+    return role == NodeRole.OBSERVER || protocol.isInactive() ? OBSERVING : CATCHING_UP;
   }
 }

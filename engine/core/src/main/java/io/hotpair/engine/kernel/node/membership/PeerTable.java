@@ -33,6 +33,7 @@ public final class PeerTable {
   private final long[] probes = new long[NodeIds.MAX];
   private final long[] probationsNs = new long[NodeIds.MAX];
   private final RuleVersions[] rules = new RuleVersions[NodeIds.MAX];
+  private final FollowedSites sites = new FollowedSites();
   private Predicate<Member> isRegistered = process -> false;
   private volatile long nodes = -1;
   private volatile GivenUp givenUp = new GivenUp(RuleVersions.FIRST, 0);
@@ -75,6 +76,10 @@ public final class PeerTable {
     return known.rules().equals(forRules) ? known.nodes() : 0;
   }
 
+  FollowedSites sites() {
+    return sites;
+  }
+
   /** Returns whether a node is configured, even if it is not running. */
   boolean isExpected(int nodeId) {
     return (nodes >>> nodeId & 1) != 0;
@@ -86,6 +91,7 @@ public final class PeerTable {
    * even if a later incarnation was seen, which may have exited before the watchdog knew of it.
    */
   void onView(View view) {
+    sites.onView(view);
     Arrays.fill(named, 0);
     for (Member member : view.members()) {
       named[member.nodeId()] = member.incarnation();
@@ -248,6 +254,7 @@ public final class PeerTable {
     for (long ids = nodes & ((1L << NodeIds.MAX) - 1); ids != 0; ids &= ids - 1) {
       int id = Long.numberOfTrailingZeros(ids);
       if (named[id] == 0
+          && !sites.isInactive(id)
           && unapplied[id] >= backlog
           && probationsNs[id] == 0
           && nowNs - advancedAtNs[id] < stallNs) {

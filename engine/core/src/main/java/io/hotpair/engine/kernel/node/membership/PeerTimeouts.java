@@ -32,6 +32,16 @@ public record PeerTimeouts(long silenceNs, long answerNs, long roundTripNs) {
     }
   }
 
+  /**
+   * Returns the times for peers that are further away by a round trip, with the same margin again.
+   */
+  public PeerTimeouts across(long distanceNs) {
+    return distanceNs == 0
+        ? this
+        : new PeerTimeouts(
+            silenceNs + 2 * distanceNs, answerNs + 2 * distanceNs, roundTripNs + 2 * distanceNs);
+  }
+
   /** Derives the times from the minimum and the maximum failure-detection timeout. */
   public static PeerTimeouts of(long floorNs, long ceilingNs, Durability durability) {
     // On each node that fsyncs, a message can wait for one fsync, and then causes another.

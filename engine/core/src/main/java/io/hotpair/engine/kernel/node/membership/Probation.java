@@ -64,6 +64,11 @@ public final class Probation {
     return isRelapse && relapses > 1;
   }
 
+  /** Notes that the process has left the view with its site, which is no relapse (X1). */
+  public void onInactive() {
+    wasMember = false;
+  }
+
   public long lengthNs() {
     return relapses == 0 ? 0 : limits.longestNs() >> (GROWTH_BITS * (MAX_RELAPSES - relapses));
   }

@@ -59,7 +59,7 @@ public final class ReplicaAdmission {
   private final PeerTable peers;
   private final Admission admission;
   private final ProtocolSettings settings;
-  private final PeerTimeouts timeouts;
+  private PeerTimeouts timeouts;
 
   /** For each node, the incarnation that is nearly caught up, or 0. */
   private final long[] close = new long[NodeIds.MAX];
@@ -125,6 +125,10 @@ public final class ReplicaAdmission {
     for (Member member : view.members()) {
       members[member.nodeId()] = member.incarnation();
     }
+    for (int id = 0; id < NodeIds.MAX; id++) {
+      members[id] = peers.sites().isInactive(id) ? 0 : members[id]; // it no longer serves clients
+    }
+    timeouts = settings.timeouts().across(peers.sites().roundTripNs());
     reset();
   }
 
@@ -250,6 +254,7 @@ public final class ReplicaAdmission {
   private boolean isClose(int candidate, long incarnation, View view, long leastHeld, long nowNs) {
     boolean isCandidate =
         candidate != nodeId
+            && !peers.sites().isInactive(candidate)
             && incarnation != 0
             && incarnation == peers.incarnation(candidate)
             && view.incarnationOf(candidate) == 0;

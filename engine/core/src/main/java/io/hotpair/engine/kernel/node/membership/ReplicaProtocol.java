@@ -375,6 +375,17 @@ public final class ReplicaProtocol implements AdoptedView {
     return peers;
   }
 
+  public FollowedSites sites() {
+    return peers.sites();
+  }
+
+  /**
+   * Returns whether this node is in the inactive site, where it works much like an observer (X1).
+   */
+  public boolean isInactive() {
+    return role == NodeRole.CATCHING_UP && sites().isInactive(self.nodeId());
+  }
+
   public boolean isMember() {
     return role == NodeRole.PRIMARY || role == NodeRole.HOT;
   }

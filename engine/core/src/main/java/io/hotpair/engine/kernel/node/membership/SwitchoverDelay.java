@@ -31,10 +31,12 @@ public final class SwitchoverDelay {
    * How long the new primary waits for the old primary's Stopped message. If the new primary
    * started before the old primary stopped, records would have to be truncated.
    */
-  private final long stopTimeoutNs;
+  private long stopTimeoutNs;
 
   /** How long the old primary waits for the Ready message. */
-  private final long readyTimeoutNs;
+  private long readyTimeoutNs;
+
+  private final PeerTimeouts timeouts;
 
   private View next;
   private boolean isNewPrimary;
@@ -45,7 +47,13 @@ public final class SwitchoverDelay {
   private long last;
 
   public SwitchoverDelay(PeerTimeouts timeouts) {
-    stopTimeoutNs = timeouts.roundTripNs();
+    this.timeouts = timeouts;
+    across(0);
+  }
+
+  /** Allows for the round trip between two sites (X1). */
+  public void across(long roundTripNs) {
+    stopTimeoutNs = timeouts.across(roundTripNs).roundTripNs();
     readyTimeoutNs = stopTimeoutNs / 2;
   }
 

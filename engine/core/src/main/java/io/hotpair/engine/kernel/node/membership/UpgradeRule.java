@@ -47,7 +47,9 @@ public final class UpgradeRule {
       if (id == nodeId || !isAwaited) {
         continue;
       }
-      RuleVersions known = isMember ? peers.rules(id, incarnation) : inForce;
+      // A node of the inactive site never becomes a member, so its last report has to do (X1).
+      long reporter = peers.sites().isInactive(id) ? peers.incarnation(id) : incarnation;
+      RuleVersions known = reporter != 0 ? peers.rules(id, reporter) : inForce;
       if (!known.covers(applicable)) {
         older |= isMember ? bit : 0;
         away |= isMember ? 0 : bit;

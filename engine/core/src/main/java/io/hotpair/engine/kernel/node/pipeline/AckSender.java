@@ -53,7 +53,9 @@ final class AckSender {
   void onDuty(long nowNs) {
     long held = journal.lastSequence();
     long epoch = protocol.view().epoch();
-    boolean isWanted = protocol.isFollowing() || protocol.forced().isAckAwaited(protocol.view());
+    boolean isWanted =
+        (protocol.isFollowing() && !protocol.isInactive())
+            || protocol.forced().isAckAwaited(protocol.view());
     if (!isWanted || (held == ackedSequence && epoch == ackedEpoch)) {
       isWaiting = false;
       return;

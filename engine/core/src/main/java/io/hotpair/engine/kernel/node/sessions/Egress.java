@@ -302,7 +302,8 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
    * in time for the first answer.
    */
   private SessionEgress queryEgress(long sessionId) {
-    if (sharedRole.role() != NodeRole.OBSERVER || egresses.containsKey(sessionId)) {
+    boolean isObserving = sharedRole.role() == NodeRole.OBSERVER || sharedRole.isInactive();
+    if (!isObserving || egresses.containsKey(sessionId)) {
       return egresses.get(sessionId);
     }
     for (Session session : sessions) {

@@ -1,5 +1,7 @@
 package io.hotpair.engine.kernel.watchdog.placement;
 
+import io.hotpair.engine.kernel.model.Site;
+import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.engine.kernel.watchdog.ports.SuccessorPreference;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.PlacementPolicy;
@@ -55,7 +57,12 @@ public final class PrimaryScheduler {
    * @param preferred the preferred hosts for its primary, best first, or empty for no preference
    */
   public void add(String name, Map<Integer, String> hosts, List<String> preferred) {
-    components.put(name, new PlacedComponent(name, hosts, preferred));
+    add(name, hosts, preferred, Sites.NONE);
+  }
+
+  /** Adds a component that is fully redundant with the nodes of one site. */
+  public void add(String name, Map<Integer, String> hosts, List<String> preferred, Sites sites) {
+    components.put(name, new PlacedComponent(name, hosts, preferred, sites));
   }
 
   /** Updates a component's current view. */
@@ -202,6 +209,7 @@ public final class PrimaryScheduler {
     private final String name;
     private final Map<Integer, String> hosts;
     private final List<String> preferred;
+    private final Sites sites;
     private View view = View.NONE;
     private long changedNs;
 
@@ -211,7 +219,8 @@ public final class PrimaryScheduler {
      */
     private boolean isPinned;
 
-    PlacedComponent(String name, Map<Integer, String> hosts, List<String> preferred) {
+    PlacedComponent(String name, Map<Integer, String> hosts, List<String> preferred, Sites sites) {
+      this.sites = sites;
       this.name = name;
       this.hosts = hosts;
       this.preferred = preferred;
@@ -231,7 +240,9 @@ public final class PrimaryScheduler {
     }
 
     boolean isFullyRedundantFor(long ns, long nowNs) {
-      return view.members().size() == hosts.size() && nowNs - changedNs >= ns;
+      Site site = sites.of(view.primaryId());
+      return view.members().size() == (site == null ? hosts.size() : site.nodeCount())
+          && nowNs - changedNs >= ns;
     }
 
     /** Returns the hosts of the view's members, starting with the primary's host. */

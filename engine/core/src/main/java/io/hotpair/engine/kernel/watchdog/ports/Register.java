@@ -109,7 +109,8 @@ public interface Register {
         metadata.forcedNodeId(),
         metadata.wireVersion(),
         metadata.timeline(),
-        metadata.lossEpoch());
+        metadata.lossEpoch(),
+        metadata.siteState());
   }
 
   /** Returns the positions that were last recorded for a node with {@link #note}. */

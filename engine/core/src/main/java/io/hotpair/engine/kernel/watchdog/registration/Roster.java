@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.watchdog.registration;
 
 import io.hotpair.engine.kernel.model.ProcessIds;
+import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.engine.kernel.model.WireVersions;
 import java.util.Set;
 
@@ -17,10 +18,11 @@ public record Roster(
     int watchdogs,
     int number,
     WireVersions wire,
-    boolean isBootstrapping) {
+    boolean isBootstrapping,
+    Sites sites) {
   /** Creates the roster of a cluster that an operator creates. */
   public Roster(Set<Integer> observerIds, int watchdogs, int number, WireVersions wire) {
-    this(observerIds, watchdogs, number, wire, false);
+    this(observerIds, watchdogs, number, wire, false, Sites.NONE);
   }
 
   /** Returns the roster for a cluster with one watchdog and no observers. */

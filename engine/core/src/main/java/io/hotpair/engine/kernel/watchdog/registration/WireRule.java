@@ -192,7 +192,8 @@ public final class WireRule {
     isReported = false;
   }
 
-  private boolean isHeard(int speaker, long nowNs) {
+  /** Returns whether a node or a standby watchdog has recently reported its versions. */
+  public boolean isHeard(int speaker, long nowNs) {
     return supported[speaker].newest != 0 && nowNs - supported[speaker].atNs < freshNs;
   }
 

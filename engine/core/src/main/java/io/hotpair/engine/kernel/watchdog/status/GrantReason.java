@@ -30,5 +30,12 @@ public enum GrantReason {
   /** An operator forced a promotion. */
   FORCED,
   /** A standby watchdog took over, and reissued the same view under its own ballot. */
-  TAKEN_OVER
+  TAKEN_OVER,
+  /**
+   * A site switch has begun or is reversed, or the watchdog asks for a takeover. The members stay
+   * the same.
+   */
+  SITE_STATE,
+  /** The members of the other site were dropped, which ends a site switch or its reversal. */
+  SITE_ACTIVATED
 }

@@ -5,6 +5,7 @@ import io.hotpair.engine.kernel.model.ProcessIds;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.model.ViewNumbers;
 import io.hotpair.engine.protocol.View;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -40,6 +41,13 @@ public final class OperatorTexts {
                 + " history, and keep their own in 'given-up'. First make sure that the nodes and"
                 + " watchdogs that do not respond are stopped, or there will be two primaries.",
             plan.chosen().nodeId()));
+    if (plan.otherSite() != null) {
+      lines.add(
+          BlockerTexts.format(
+              "Site %1$s is inactive afterwards. If it is lost, prevent the automatic restart of its processes until it can reach this site."
+                  + " Clients and gateways of releases before 0.4.0 could otherwise use both sites at once.",
+              plan.otherSite().name()));
+    }
     return String.join("\n", lines);
   }
 
@@ -61,6 +69,11 @@ public final class OperatorTexts {
   public static String loss(PromotionPlan plan) {
     Position end = plan.chosen().end();
     StringBuilder text = new StringBuilder("Any operation after " + at(end) + " is LOST.");
+    if (plan.lastTimestampNs() != 0) {
+      text.append(" That record has the time ")
+          .append(Instant.EPOCH.plusNanos(plan.lastTimestampNs()))
+          .append('.');
+    }
     Timeline timeline = plan.chosen().timeline();
     if (!timeline.covers(plan.timeline())) {
       text.append(" So is every operation of ").append(plan.timeline()).append('.');

@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.watchdog.status;
 
 import io.hotpair.engine.kernel.model.Position;
+import io.hotpair.engine.kernel.model.Site;
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.model.Timeline;
 import java.util.List;
@@ -14,6 +15,8 @@ import java.util.List;
  * @param version the version of the view for which the plan is valid.
  * @param timeline the newest timeline that the watchdog follows.
  * @param oldBuilds the ids of the processes whose builds know no timelines.
+ * @param otherSite the site that will be inactive, or null in a cluster without sites.
+ * @param lastTimestampNs the timestamp of the chosen journal's last record, or 0 if it is unknown.
  */
 public record PromotionPlan(
     Reason reason,
@@ -21,7 +24,9 @@ public record PromotionPlan(
     List<Journal> others,
     long version,
     Timeline timeline,
-    List<Integer> oldBuilds) {
+    List<Integer> oldBuilds,
+    Site otherSite,
+    long lastTimestampNs) {
   /**
    * What the watchdog knows about a node's journal.
    *

@@ -9,7 +9,8 @@ import io.hotpair.engine.protocol.View;
  */
 final class BadLinks {
   private final NodeTable nodes;
-  private final long timeoutNs;
+  private final long localTimeoutNs;
+  private long timeoutNs;
 
   /** A node counts as running for this long after each heartbeat. */
   private final long runningNs;
@@ -22,12 +23,14 @@ final class BadLinks {
 
   BadLinks(NodeTable nodes, WatchdogTimings timings) {
     this.nodes = nodes;
-    timeoutNs = timings.linkTimeoutNs();
+    localTimeoutNs = timings.linkTimeoutNs();
     runningNs = Math.max(timings.ownStallNs(), timings.keepAliveIntervalNs() / 2);
     silenceNs = 2 * timings.keepAliveIntervalNs();
   }
 
-  void onTick(long nowNs) {
+  /** The round trip is that between the sites during a switch, and otherwise 0 (X1). */
+  void onTick(long roundTripNs, long nowNs) {
+    timeoutNs = localTimeoutNs + 2 * roundTripNs;
     stepNs = Math.max(0, Math.min(nowNs - tickedNs, runningNs));
     tickedNs = nowNs;
   }

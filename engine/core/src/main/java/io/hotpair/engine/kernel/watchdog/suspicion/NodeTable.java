@@ -1,5 +1,9 @@
 package io.hotpair.engine.kernel.watchdog.suspicion;
 
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.model.SiteState;
+import io.hotpair.engine.kernel.model.Sites;
+import io.hotpair.engine.protocol.View;
 import java.util.SortedSet;
 
 /** The configured nodes, in ascending order of their ids. */
@@ -39,6 +43,20 @@ public final class NodeTable {
       throw new IllegalArgumentException("node " + nodeId + " is not in the register's list");
     }
     return node;
+  }
+
+  /** Marks the nodes of the inactive site (X1). */
+  public void markInactive(Sites sites, View view, SiteState state, long nowNs) {
+    long inactive = sites.inactiveNodes(view, state);
+    for (NodeWatch node : nodes) {
+      // A standby watchdog learns of a switch's end only after the dropped nodes have slowed down.
+      boolean mayHaveLeft =
+          sites.exist()
+              && view.version() > 0
+              && node.report().version() > view.version()
+              && node.report().role() == NodeRole.CATCHING_UP;
+      node.inactive((inactive >>> node.nodeId() & 1) != 0 || mayHaveLeft, nowNs);
+    }
   }
 
   /**

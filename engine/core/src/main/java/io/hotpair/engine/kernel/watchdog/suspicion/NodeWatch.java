@@ -45,6 +45,7 @@ public final class NodeWatch {
   private boolean isEndDoubted;
   private boolean isDisagreedOn;
   private boolean isSuspicionOrdinary;
+  private boolean isInactive;
 
   public NodeWatch(int nodeId, WatchdogTimings timings, long nowNs) {
     this.nodeId = nodeId;
@@ -100,6 +101,10 @@ public final class NodeWatch {
     if (wasSuspected) {
       isEndDoubted |= hasEnded();
       endedIncarnation = 0;
+    }
+    if (isInactive) {
+      onSign(next, nowNs, audibleNs); // its slow heartbeats teach nothing
+      return wasSuspected;
     }
     long gapNs = audibleNs - heardAtAudibleNs;
     boolean isOrdinaryStall = wasSuspected && isSuspicionOrdinary;
@@ -193,7 +198,7 @@ public final class NodeWatch {
   }
 
   public long patienceNs(long nowNs) {
-    if (!isHeard()) {
+    if (!isHeard() || isInactive) {
       return timings.startPatienceNs();
     }
     long learnedNs =
@@ -210,6 +215,18 @@ public final class NodeWatch {
     boolean isFirst = !isDisagreedOn;
     isDisagreedOn = true;
     return isFirst;
+  }
+
+  /** Returns whether the node is in the inactive site, where nothing waits for it (X1). */
+  public boolean isInactive() {
+    return isInactive;
+  }
+
+  void inactive(boolean value, long nowNs) {
+    if (isInactive && !value) {
+      estimator.restart(nowNs);
+    }
+    isInactive = value;
   }
 
   public int nodeId() {

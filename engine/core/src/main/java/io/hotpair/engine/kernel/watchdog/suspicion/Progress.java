@@ -67,8 +67,8 @@ public final class Progress {
   }
 
   /** Checks all members, and returns whether any has become stuck. */
-  public boolean onTick(View view, long audibleNs, long nowNs) {
-    links.onTick(nowNs);
+  public boolean onTick(View view, long roundTripNs, long audibleNs, long nowNs) {
+    links.onTick(roundTripNs, nowNs);
     boolean isNew = false;
     if (timeoutNs > 0 && view.members().size() > 1) {
       for (NodeWatch node : nodes.all()) {

@@ -14,6 +14,7 @@ public final class Suspicion {
   private final SuspicionEvents events;
   private final SilenceClock clock;
   private long tickedAtNs;
+  private long activeHeardAtNs;
   private long unsettledAtNs;
   private long admittedAtNs = NodeWatch.NEVER;
   private boolean isAllSilentTold;
@@ -25,6 +26,7 @@ public final class Suspicion {
     this.events = events;
     clock = new SilenceClock(timings.ownStallNs(), nowNs);
     tickedAtNs = nowNs;
+    activeHeardAtNs = nowNs;
     unsettledAtNs = nowNs;
   }
 
@@ -33,10 +35,12 @@ public final class Suspicion {
     if (!node.isNews(report) || report.incarnation() < view.incarnationOf(node.nodeId())) {
       return false;
     }
-    clock.onHeard(node.sentNothingNs(report), nowNs);
-    if (isAllSilentTold) {
-      isAllSilentTold = false;
-      events.heardAgain(nowNs);
+    if (provesHearing(node, nowNs)) {
+      clock.onHeard(node.sentNothingNs(report), nowNs);
+      if (isAllSilentTold) {
+        isAllSilentTold = false;
+        events.heardAgain(nowNs);
+      }
     }
     if (view.names(node.nodeId(), report.incarnation())) {
       node.memberIncarnation = report.incarnation();
@@ -71,8 +75,19 @@ public final class Suspicion {
    * Records a registration request. It proves that the watchdog can receive, so silence counts
    * against the nodes even if no node is sending heartbeats.
    */
-  public void onClaim(long nowNs) {
-    clock.onHeard(0, nowNs);
+  public void onClaim(NodeWatch node, long nowNs) {
+    if (provesHearing(node, nowNs)) {
+      clock.onHeard(0, nowNs);
+    }
+  }
+
+  /**
+   * A watchdog that hears only the inactive site may be cut off from the active one (X1). If that
+   * lasts, it must still become blocked, so that an operator can promote a node.
+   */
+  private boolean provesHearing(NodeWatch node, long nowNs) {
+    activeHeardAtNs = node.isInactive() ? activeHeardAtNs : nowNs;
+    return !node.isInactive() || nowNs - activeHeardAtNs > timings.startPatienceNs();
   }
 
   /**
@@ -91,7 +106,7 @@ public final class Suspicion {
     }
     boolean isSettling =
         admittedAtNs != NodeWatch.NEVER && nowNs - admittedAtNs <= timings.settlingNs();
-    return isSettling ? timings.patienceCeilingNs() : node.patienceNs(nowNs);
+    return isSettling && !node.isInactive() ? timings.patienceCeilingNs() : node.patienceNs(nowNs);
   }
 
   /**
@@ -110,10 +125,11 @@ public final class Suspicion {
   private boolean isOrdinary(NodeWatch node, View view) {
     boolean isAlone = true;
     for (NodeWatch other : nodes.all()) {
-      if (other.isPresent() && !view.names(other.nodeId(), other.report().incarnation())) {
+      boolean isRunning = other.isPresent() && !other.isInactive();
+      if (isRunning && !view.names(other.nodeId(), other.report().incarnation())) {
         return false;
       }
-      isAlone &= !other.isPresent() || other == node;
+      isAlone &= !isRunning || other == node;
     }
     return !isAlone;
   }
@@ -207,7 +223,9 @@ public final class Suspicion {
   public boolean isCalm(long nowNs) {
     long calmNs = timings.patienceFloorNs() / 2;
     for (NodeWatch node : nodes.all()) {
-      if (node.isPresent() && (node.hasEnded() || nowNs - node.heardAtNs() > calmNs)) {
+      if (node.isPresent()
+          && !node.isInactive()
+          && (node.hasEnded() || nowNs - node.heardAtNs() > calmNs)) {
         return false;
       }
     }

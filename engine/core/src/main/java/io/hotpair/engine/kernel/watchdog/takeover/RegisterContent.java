@@ -51,7 +51,8 @@ public record RegisterContent(
         isBehind ? stored.forcedNodeId() : own.forcedNodeId(),
         wireVersion,
         stored.timeline(),
-        stored.lossEpoch());
+        stored.lossEpoch(),
+        stored.siteState());
   }
 
   public RegisterContent with(View other, ClusterMetadata next) {

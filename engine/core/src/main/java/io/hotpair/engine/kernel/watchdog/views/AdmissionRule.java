@@ -22,6 +22,7 @@ public final class AdmissionRule {
       View view, Member newcomer, NodeWatch watch, long registerId, long nowNs) {
     boolean isGranted =
         watch != null
+            && !watch.isInactive()
             && view.incarnationOf(newcomer.nodeId()) == 0
             && watch.isAlive(newcomer.incarnation(), nowNs)
             && watch.report().registerId() == registerId;

@@ -10,11 +10,12 @@ import io.hotpair.engine.kernel.watchdog.suspicion.NodeWatch;
 import io.hotpair.engine.protocol.Member;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * Issues the first view of a new register, once every configured node is running (P9). All nodes'
- * journals must be empty. A journal with records belongs to an existing cluster whose register was
- * lost.
+ * Issues the first view of a new register, once every node of the active site is running (P9, X1).
+ * All nodes' journals must be empty. A journal with records belongs to an existing cluster whose
+ * register was lost.
  */
 public final class FirstStart {
   private final NodeTable nodes;
@@ -28,8 +29,9 @@ public final class FirstStart {
     if (journal != null) {
       return new Verdict.Block(Blocker.of(journal));
     }
+    List<NodeWatch> awaited = Stream.of(nodes.all()).filter(node -> !node.isInactive()).toList();
     List<AwaitedNode> missing = new ArrayList<>();
-    for (NodeWatch node : nodes.all()) {
+    for (NodeWatch node : awaited) {
       if (!node.isAlive(node.report().incarnation(), nowNs)) {
         missing.add(AwaitedNode.anyProcess(node.nodeId()));
       }
@@ -38,7 +40,7 @@ public final class FirstStart {
       return new Verdict.Block(
           Blocker.of(new Reason.FirstStartIncomplete(AwaitedNode.ids(missing)), missing));
     }
-    NodeWatch first = nodes.all()[0];
+    NodeWatch first = awaited.get(0);
     return NextView.firstStart(
         Ballot.base(registerId), new Member(first.nodeId(), first.report().incarnation()));
   }

@@ -2,6 +2,8 @@ package io.hotpair.engine.kernel.watchdog.views;
 
 import io.hotpair.engine.kernel.model.Ballot;
 import io.hotpair.engine.kernel.model.Invariants;
+import io.hotpair.engine.kernel.model.Site;
+import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.watchdog.status.GrantReason;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -10,7 +12,7 @@ import java.util.List;
 
 /**
  * Builds every view that can follow another one. {@link FirstStart}, {@link FailoverRule}, {@link
- * ColdStart}, {@link SwitchoverRule}, {@link AdmissionRule}, {@link
+ * ColdStart}, {@link SwitchoverRule}, {@link AdmissionRule}, {@link SiteSwitchRule}, {@link
  * io.hotpair.engine.kernel.watchdog.StandbyRole} and {@link
  * io.hotpair.engine.kernel.watchdog.OperatorActions} decide which case applies.
  *
@@ -25,6 +27,8 @@ import java.util.List;
  *   COLD_START                     later         the most advanced  the primary only
  *   TAKEN_OVER                     same          same               same
  *   FORCED                         the ballot's  the forced node    the primary only
+ *   SITE_STATE                     same          same               same
+ *   SITE_ACTIVATED                 same          same               those of the primary's site
  * </pre>
  *
  * <p>The version rises by one, except that FIRST_START, TAKEN_OVER and FORCED count from their
@@ -42,7 +46,7 @@ public final class NextView {
   static Verdict.Grant coldStart(View view, long epoch, Member primary, boolean mayLose) {
     assert epoch > view.epoch() : "a cold start begins an epoch";
     View next = new View(view.version() + 1, epoch, primary.nodeId(), List.of(primary));
-    return new Verdict.Grant(next, GrantReason.COLD_START, primary.nodeId(), mayLose);
+    return new Verdict.Grant(next, GrantReason.COLD_START, primary.nodeId(), mayLose, null);
   }
 
   static Verdict.Grant dropped(View view, List<Member> kept, int droppedId) {
@@ -78,6 +82,19 @@ public final class NextView {
 
   static Verdict.Grant rollCall(View view) {
     return same(view, GrantReason.ROLL_CALL, view.primaryId());
+  }
+
+  static Verdict.Grant withSiteState(View view, SiteState state) {
+    return new Verdict.Grant(
+        view.nextWith(view.members()), GrantReason.SITE_STATE, view.primaryId(), false, state);
+  }
+
+  static Verdict.Grant siteActivated(View view, Site site, SiteState state) {
+    assert site.has(view.primaryId()) : "the primary moves before its site's members are dropped";
+    List<Member> kept =
+        view.members().stream().filter(member -> site.has(member.nodeId())).toList();
+    return new Verdict.Grant(
+        view.nextWith(kept), GrantReason.SITE_ACTIVATED, view.primaryId(), false, state);
   }
 
   private static Verdict.Grant same(View view, GrantReason why, int nodeId) {

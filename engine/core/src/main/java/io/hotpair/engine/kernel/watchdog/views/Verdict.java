@@ -1,10 +1,12 @@
 package io.hotpair.engine.kernel.watchdog.views;
 
+import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.watchdog.status.Blocker;
 import io.hotpair.engine.kernel.watchdog.status.GrantReason;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The result of evaluating the failover rules against the latest heartbeats. */
 public sealed interface Verdict {
@@ -22,10 +24,13 @@ public sealed interface Verdict {
   /**
    * The watchdog should issue the view {@code next}. {@code nodeId} identifies the node that the
    * change concerns. {@code mayLose} means that the new primary may lack committed records (R3).
+   * {@code siteState} is null unless it changes.
    */
-  record Grant(View next, GrantReason reason, int nodeId, boolean mayLose) implements Verdict {
+  record Grant(
+      View next, GrantReason reason, int nodeId, boolean mayLose, @Nullable SiteState siteState)
+      implements Verdict {
     Grant(View next, GrantReason reason, int nodeId) {
-      this(next, reason, nodeId, false);
+      this(next, reason, nodeId, false, null);
     }
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.protocol.Member;
@@ -43,7 +44,8 @@ class FollowedTimelineTest implements StoredRegister.Store {
 
   private void store(Timeline next) {
     register.onView(
-        new StoredView(1, alone(next.id()), List.of(), List.of(), -1, 6, next, next.id()));
+        new StoredView(
+            1, alone(next.id()), List.of(), List.of(), -1, 6, next, next.id(), SiteState.STEADY));
   }
 
   @Test

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.ProcessRegistration;
+import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.model.Timeline;
@@ -282,7 +283,16 @@ class ReplicaAdmissionTest {
     StorageIdentity storage = new StorageIdentity("host", "boot", "address", 1, 2, 3, false, "dir");
     List<ProcessRegistration> registrations = List.of(new ProcessRegistration(replica, storage));
     StoredView stored =
-        new StoredView(1, rig.protocol.view(), List.of(), registrations, -1, 4, Timeline.ROOT, 0);
+        new StoredView(
+            1,
+            rig.protocol.view(),
+            List.of(),
+            registrations,
+            -1,
+            4,
+            Timeline.ROOT,
+            0,
+            SiteState.STEADY);
     StoredRegister.Store neverForced = Silent.of(StoredRegister.Store.class);
     return new StoredRegister(new FollowedRegister(1), neverForced, stored, null);
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.ProcessRegistration;
+import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.model.Timeline;
@@ -30,7 +31,8 @@ class StoredRegisterTest implements StoredRegister.Store {
         -1,
         4,
         Timeline.ROOT,
-        0);
+        0,
+        SiteState.STEADY);
   }
 
   @Test

@@ -129,6 +129,10 @@ public final class Focuses {
           detectedBy("one-operation-per-sequence")
               .kind(RunKind.RECOVERY)
               .durability(Durability.MAPPED);
+      case PROMOTE_THE_INACTIVE_SITE ->
+          detectedBy("sites-change-on-command", Fault.CRASH).kind(RunKind.SITE_SWITCH);
+      case SWITCH_WITHOUT_AN_ADMISSION ->
+          detectedBy("one-operation-per-sequence", Fault.CUT_NODES).kind(RunKind.SITE_SWITCH);
       case ADMIT_BEFORE_APPLYING ->
           detectedBy("hot-means-ready").scenario(Scenarios::rejoinWithHungService);
       case COUNT_ON_AN_OBSERVER -> detectedBy("observers-do-not-count", Fault.CRASH);

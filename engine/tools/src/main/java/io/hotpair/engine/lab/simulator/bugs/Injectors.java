@@ -22,6 +22,8 @@ public final class Injectors {
       case CUT_BY_LENGTH_INSTEAD_OF_BY_EPOCH -> new NodeBugs.CutByLength();
       case ASK_FOR_THE_PREFIX_ONCE -> new NodeBugs.AskForThePrefixOnce();
       case PROMOTE_A_NODE_THAT_IS_NOT_A_MEMBER -> new WatchdogBugs.PromoteOutsider();
+      case PROMOTE_THE_INACTIVE_SITE -> new WatchdogBugs.PromoteInactive();
+      case SWITCH_WITHOUT_AN_ADMISSION -> new WatchdogBugs.SwitchUnadmitted();
       case ACK_WITHOUT_THE_EPOCH -> atNodes(NodeBugs::inThisEpoch);
       case COUNT_AN_EARLIER_INCARNATIONS_ACKS -> new NodeBugs.HoldsOfEarlierIncarnation();
       case BELIEVE_A_VIEW_ADDRESSED_TO_AN_EARLIER_INCARNATION ->

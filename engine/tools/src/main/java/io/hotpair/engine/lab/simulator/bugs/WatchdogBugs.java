@@ -6,11 +6,14 @@ import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.model.ProcessRegistration;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
+import io.hotpair.engine.kernel.model.Site;
+import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.watchdog.WatchdogProtocol;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeReport;
+import io.hotpair.engine.kernel.watchdog.suspicion.SiteWatch;
 import io.hotpair.engine.lab.simulator.cluster.BugInjector;
 import io.hotpair.engine.lab.simulator.cluster.Remounts;
 import io.hotpair.engine.lab.simulator.cluster.SimBuilds;
@@ -26,6 +29,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
 
 /**
  * Injected bugs that alter what a watchdog receives and decides. {@link
@@ -69,7 +73,8 @@ final class WatchdogBugs {
               kept.forcedNodeId(),
               SimBuilds.FIRST,
               kept.timeline(),
-              kept.lossEpoch());
+              kept.lossEpoch(),
+              kept.siteState());
         });
   }
 
@@ -146,6 +151,16 @@ final class WatchdogBugs {
             List.of());
   }
 
+  private static boolean promoteAny(SimWatchdog watchdog, IntPredicate isEligible) {
+    WatchdogProtocol protocol = watchdog.protocol();
+    for (int nodeId : watchdog.register().nodeIds()) {
+      if (!protocol.isStandingBy() && isEligible.test(nodeId) && isHeard(protocol, nodeId)) {
+        return promote(watchdog, protocol.report(nodeId));
+      }
+    }
+    return false;
+  }
+
   private static boolean isHeard(WatchdogProtocol protocol, int nodeId) {
     return protocol.report(nodeId).incarnation() > 0 && !protocol.isSuspected(nodeId);
   }
@@ -156,15 +171,33 @@ final class WatchdogBugs {
     public boolean afterStep(SimWatchdog watchdog) {
       View view = watchdog.view();
       WatchdogProtocol protocol = watchdog.protocol();
-      if (view.version() == 0 || !protocol.isSuspected(view.primaryId())) {
-        return false;
-      }
-      for (int nodeId : watchdog.register().nodeIds()) {
-        if (view.incarnationOf(nodeId) == 0 && isHeard(protocol, nodeId)) {
-          return promote(watchdog, protocol.report(nodeId));
-        }
-      }
-      return false;
+      return view.version() > 0
+          && protocol.isSuspected(view.primaryId())
+          && promoteAny(watchdog, id -> view.incarnationOf(id) == 0);
+    }
+  }
+
+  /** When all members are suspected, the watchdog promotes a node of the inactive site. */
+  static final class PromoteInactive implements BugInjector {
+    @Override
+    public boolean afterStep(SimWatchdog watchdog) {
+      WatchdogProtocol protocol = watchdog.protocol();
+      List<Member> members = protocol.view().members();
+      return !members.isEmpty()
+          && members.stream().allMatch(member -> protocol.isSuspected(member.nodeId()))
+          && promoteAny(watchdog, id -> protocol.node(id).isInactive());
+    }
+  }
+
+  /** A switch moves the primary to the target at once. */
+  static final class SwitchUnadmitted implements BugInjector {
+    @Override
+    public boolean afterStep(SimWatchdog watchdog) {
+      SiteWatch watch = watchdog.protocol().sites().watch();
+      Site origin = watch.active();
+      return watch.state().phase() == SiteState.Phase.SWITCHING
+          && origin.has(watchdog.view().primaryId())
+          && promoteAny(watchdog, id -> !origin.has(id) && watchdog.view().incarnationOf(id) == 0);
     }
   }
 

@@ -3,6 +3,8 @@ package io.hotpair.engine.lab.simulator.cluster;
 import io.hotpair.engine.internal.wire.PeerFrame;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.model.SiteState;
+import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
@@ -387,7 +389,10 @@ public final class Checks {
     return false;
   }
 
-  /** Returns whether every node is a running member that has installed the current view. */
+  /**
+   * Returns whether every node of the active site is a running member that has installed the
+   * current view.
+   */
   public boolean isRedundant() {
     View view = sim.watchdog().view();
     for (Member member : view.members()) {
@@ -402,7 +407,11 @@ public final class Checks {
         return false;
       }
     }
-    return view.members().size() == sim.parameters().nodes();
+    Sites sites = sim.parameters().sites();
+    SiteState state = sim.watchdog().register().metadata().siteState();
+    return !state.isUnderWay()
+        && view.members().size()
+            == (sites.exist() ? sites.active(view, state).nodeCount() : sim.parameters().nodes());
   }
 
   /**
@@ -437,6 +446,12 @@ public final class Checks {
         return false;
       }
     }
+    long inactive = sim.parameters().sites().inactiveNodes(view, SiteState.STEADY);
+    for (int id = 0; id < sim.parameters().nodes(); id++) {
+      if ((inactive >>> id & 1) != 0 && !isFollowing(id, view, end)) {
+        return false;
+      }
+    }
     OutputStreams outputs =
         sim.processOf(view.members().get(0)).pipeline().replicated().outputStreams();
     for (ClientProcess client : sim.clients()) {
@@ -447,6 +462,16 @@ public final class Checks {
       }
     }
     return true;
+  }
+
+  private boolean isFollowing(int nodeId, View view, long end) {
+    return sim.processes().stream()
+        .anyMatch(
+            node ->
+                node.id() == nodeId
+                    && node.isUp()
+                    && node.protocol().view().equals(view)
+                    && isCaughtUp(node, end));
   }
 
   /**

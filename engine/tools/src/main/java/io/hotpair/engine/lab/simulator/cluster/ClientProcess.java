@@ -8,6 +8,7 @@ import io.hotpair.engine.kernel.client.SendLimit;
 import io.hotpair.engine.kernel.client.SessionOptions;
 import io.hotpair.engine.kernel.client.Subscriber;
 import io.hotpair.engine.kernel.client.Subscription;
+import io.hotpair.engine.kernel.client.TimelineFilter;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.network.Frame;
@@ -88,6 +89,7 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
   private SharedStreams streams;
   private boolean areInboxesSmall;
   private SendLimit sendLimit;
+  private TimelineFilter.Newest timelines;
   private ClientWire wire;
   private ClientSession session;
 
@@ -220,6 +222,7 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
   private void openStreams() {
     channel = index + ":" + lastId + "/";
     sendLimit = new SendLimit();
+    timelines = new TimelineFilter.Newest();
     areInboxesSmall = random.happens(0.5);
     streams =
         new SharedStreams(
@@ -250,7 +253,8 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
                     sim.rejections(),
                     cluster,
                     () -> {}),
-            sendLimit);
+            sendLimit,
+            timelines);
     wires.add(opened);
     return opened;
   }
@@ -404,7 +408,8 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
                     receiver,
                     (handler, cluster) ->
                         new ClientTransport(streams, handler, sim.rejections(), cluster, () -> {}),
-                    sendLimit),
+                    sendLimit,
+                    timelines),
             random.split());
   }
 

@@ -125,7 +125,8 @@ final class NodeProcess {
         node.isObserver(),
         IntStream.range(0, isIgnoringPeers ? 0 : sim.parameters().nodes()).boxed().toList(),
         new StoredRegister(followed, directory, found.view(), found.newcomer()),
-        storage.outputPorts());
+        storage.outputPorts(),
+        sim.parameters().sites());
   }
 
   private void connect(TransportPeerOutput output, SimDirectory directory) {

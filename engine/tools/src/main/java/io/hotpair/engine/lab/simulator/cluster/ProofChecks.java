@@ -59,7 +59,8 @@ final class ProofChecks {
   boolean explainsFailure(String message) {
     // After an earlier launch's failure, a test without operations does not count.
     return obstacle != Obstacle.NONE
-        || (sim.parameters().has(Fault.FAULTY_SNAPSHOTS)
+        || ((sim.parameters().has(Fault.FAULTY_SNAPSHOTS)
+                || sim.checks().hasHadFlippedBit(node.id()))
             && message.contains("waits for operations"));
   }
 

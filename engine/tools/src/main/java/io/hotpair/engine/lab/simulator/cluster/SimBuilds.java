@@ -3,6 +3,8 @@ package io.hotpair.engine.lab.simulator.cluster;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.engine.kernel.model.ProcessIds;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
+import io.hotpair.engine.kernel.model.Site;
+import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.engine.kernel.model.WireVersions;
 import io.hotpair.engine.kernel.watchdog.registration.Roster;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
@@ -15,6 +17,7 @@ import io.hotpair.engine.protocol.View;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Tracks the build of each process and checks the invariants on the cluster's wire version. A build
@@ -55,11 +58,27 @@ public final class SimBuilds {
     return Math.max(FIRST, build - 1);
   }
 
-  Roster roster(int turn, WireVersions wire) {
+  Roster roster(int turn, WireVersions wire, Set<Integer> listedIds) {
     int nodes = sim.parameters().nodes();
     Set<Integer> observers = sim.followers() > nodes ? Set.of(nodes) : Set.of();
     boolean isLastLeftOut = sim.injector().injects(InjectedBug.RAISE_THE_WIRE_WITHOUT_A_WATCHDOG);
-    return new Roster(observers, sim.watchdogs().size() - (isLastLeftOut ? 1 : 0), turn, wire);
+    // The settings refuse a site with a node that is not listed.
+    long unlisted =
+        IntStream.range(0, nodes)
+            .filter(id -> !listedIds.contains(id))
+            .mapToLong(id -> 1L << id)
+            .sum();
+    List<Site> sites =
+        sim.parameters().sites().all().stream()
+            .map(site -> new Site(site.name(), site.processes() & ~unlisted))
+            .toList();
+    return new Roster(
+        observers,
+        sim.watchdogs().size() - (isLastLeftOut ? 1 : 0),
+        turn,
+        wire,
+        false,
+        new Sites(sites));
   }
 
   public boolean canReach(SimInterface from, int to) {

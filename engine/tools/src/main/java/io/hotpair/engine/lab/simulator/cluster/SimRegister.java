@@ -127,6 +127,7 @@ public final class SimRegister implements Register {
       return false;
     }
     sim.checks().onRegister(next);
+    SiteChecks.onView(sim, read(), metadata.siteState(), next, metadata.siteState());
     lastEntry = entry;
     entry = new Entry(next, former);
     points.pass();
@@ -164,6 +165,9 @@ public final class SimRegister implements Register {
     points.pass();
     if (view.version() > 0) {
       sim.checks().onRegister(view);
+    }
+    if (nextId == id) {
+      SiteChecks.onView(sim, read(), metadata.siteState(), view, nextMetadata.siteState());
     }
     onMetadata.on(metadata, nextMetadata, view);
     entry = new Entry(view, former);

@@ -7,7 +7,6 @@ import io.hotpair.engine.lab.simulator.base.Trace;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.network.Frame;
 import io.hotpair.engine.lab.simulator.network.SimNetwork;
-import io.hotpair.engine.lab.simulator.plan.RunKind;
 import io.hotpair.engine.lab.simulator.plan.RunLimits;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.lab.simulator.plan.SimulationOptions;
@@ -117,7 +116,7 @@ public final class SimRun {
 
     limits = setup.limits();
     userService = options.userService().forOneRun(seed);
-    int nodeCount = options.nodes();
+    int nodeCount = options.allNodes();
     SimRandom random = new SimRandom(Mix.of(nodeCount, seed));
     injector = setup.injector();
     trace = setup.trace();
@@ -129,7 +128,7 @@ public final class SimRun {
             stress,
             injector::injects,
             random.split());
-    firstLinkEndpoint = maxEndpoints() + options.watchdogs() - 1;
+    firstLinkEndpoint = maxEndpoints() + options.allWatchdogs() - 1;
     int linkEndpoints = name.isEmpty() ? 0 : nodeCount + MAX_EXTRA_PROCESSES;
     network = new SimNetwork(firstLinkEndpoint + linkEndpoints, parameters, random.split());
     checks = new Checks(this);
@@ -141,7 +140,7 @@ public final class SimRun {
     }
     watchdogs.add(new SimWatchdog(this, 0, nodeCount, random.split()));
     // Queries and names expect one history, which a recovery run does not have.
-    boolean isLossless = options.kind() != RunKind.RECOVERY;
+    boolean isLossless = !options.kind().isLossy();
     clients = new ClientProcess[parameters.clients()];
     boolean isAsking = isLossless && seed % ONE_WITH_QUERIES == 1;
     for (int i = 0; i < clients.length; i++) {
@@ -153,7 +152,7 @@ public final class SimRun {
     faults = new FaultPlan(this, random.split());
     liveness = new SimLiveness(this, random.split());
     others = random.split();
-    for (int i = 1; i < options.watchdogs(); i++) {
+    for (int i = 1; i < options.allWatchdogs(); i++) {
       SimRandom ofWatchdog = new SimRandom(Mix.of(seed, i));
       watchdogs.add(new SimWatchdog(this, i, maxEndpoints() + i - 1, ofWatchdog));
     }

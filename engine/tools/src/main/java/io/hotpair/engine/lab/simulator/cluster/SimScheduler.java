@@ -2,6 +2,7 @@ package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.kernel.watchdog.placement.PrimaryScheduler;
 import io.hotpair.engine.kernel.watchdog.ports.SuccessorPreference;
+import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.protocol.PlacementPolicy;
 import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
@@ -22,15 +23,15 @@ final class SimScheduler {
   private final PrimaryScheduler scheduler =
       new PrimaryScheduler(PlacementPolicy.PREFERRED_THEN_IDLEST, RETURN_AFTER_NS);
 
-  SimScheduler(SimWatchdog watchdog, int nodes) {
+  SimScheduler(SimWatchdog watchdog, RunParameters parameters) {
     this.watchdog = watchdog;
     Map<Integer, String> hosts = new TreeMap<>();
     List<String> preferred = new ArrayList<>();
-    for (int id = 0; id < nodes; id++) {
+    for (int id = 0; id < parameters.nodes(); id++) {
       hosts.put(id, host(id));
       preferred.add(0, host(id));
     }
-    scheduler.add(COMPONENT, hosts, preferred);
+    scheduler.add(COMPONENT, hosts, preferred, parameters.sites());
   }
 
   private static String host(int nodeId) {

@@ -1,6 +1,8 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.kernel.model.ClusterMetadata;
+import io.hotpair.engine.kernel.model.ProcessIds;
+import io.hotpair.engine.kernel.model.Site;
 import io.hotpair.engine.kernel.watchdog.WatchdogProtocol;
 import io.hotpair.engine.kernel.watchdog.registration.Roster;
 import io.hotpair.engine.kernel.watchdog.status.OperatorDecision;
@@ -140,7 +142,7 @@ public final class SimWatchdog {
     sim.network().restart(endpoint, sim.nowNs());
     points.disarm();
     register.list(isListed);
-    roster = sim.builds().roster(turn, sim.builds().start(endpoint));
+    roster = sim.builds().roster(turn, sim.builds().start(endpoint), register.nodeIds());
     wire =
         new WatchdogWire(
             sim,
@@ -165,8 +167,7 @@ public final class SimWatchdog {
         new WatchdogProtocol(
             register, roster, wire, trace, sim.parameters().watchdogTimings(), monotonicNs());
     wire.deliverTo(protocol);
-    scheduler =
-        sim.parameters().has(Fault.MOVE) ? new SimScheduler(this, sim.parameters().nodes()) : null;
+    scheduler = sim.parameters().has(Fault.MOVE) ? new SimScheduler(this, sim.parameters()) : null;
     if (scheduler != null) {
       protocol.prefer(scheduler.successors());
     }
@@ -359,6 +360,27 @@ public final class SimWatchdog {
     } catch (SimulatedCrash crash) {
       crash(random.about(sim.parameters().meanDownNs()));
     }
+  }
+
+  /** Requests a switch to a site, or the reversal of one. Returns whether the watchdog agrees. */
+  public boolean switchTo(Site site) {
+    try {
+      if (isUp) {
+        sim.line(name, protocol.sites().switchTo(site.name(), monotonicNs()));
+        sim.event(name, "switches to " + site.name());
+        return true;
+      }
+    } catch (IllegalStateException e) {
+      sim.line(name, "switches nothing: " + e.getMessage());
+    } catch (SimulatedCrash crash) {
+      crash(random.about(sim.parameters().meanDownNs()));
+    }
+    return false;
+  }
+
+  /** Returns whether this watchdog is in a site. */
+  public boolean isIn(Site site) {
+    return site.has(ProcessIds.watchdog(turn));
   }
 
   /**

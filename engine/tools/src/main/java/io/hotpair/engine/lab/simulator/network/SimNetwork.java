@@ -32,6 +32,7 @@ public final class SimNetwork {
   private final boolean[][] isHeldAt;
 
   private final double[][] slowness;
+  private final long[][] distanceNs;
   private final List<List<Frame>> sentViews = new ArrayList<>();
   private final boolean[][] isReliable;
 
@@ -44,6 +45,7 @@ public final class SimNetwork {
     isHeldAt = new boolean[endpoints][endpoints];
     isReliable = new boolean[endpoints][endpoints];
     slowness = new double[endpoints][endpoints];
+    distanceNs = new long[endpoints][endpoints];
     inboxes = new Inbox[endpoints][StreamType.values().length];
     for (int i = 0; i < endpoints; i++) {
       for (int type = 0; type < inboxes[i].length; type++) {
@@ -76,7 +78,7 @@ public final class SimNetwork {
       }
       latencyNs += (long) (latencyNs * slowness[at][to]);
     }
-    latencyNs = Math.min(latencyNs, MAX_LATENCY_NS);
+    latencyNs = Math.min(latencyNs + distanceNs[at][to], MAX_LATENCY_NS);
     channel.add(frame, nowNs + latencyNs);
     if (links.repeatRate() > 0 && frame.is(ViewDecoder.TEMPLATE_ID)) {
       List<Frame> views = sentViews.get(to);
@@ -139,6 +141,11 @@ public final class SimNetwork {
     } else {
       isHeldAt[to][from] = true;
     }
+  }
+
+  /** Adds a latency that no repair removes. */
+  public void distance(int from, int to, long oneWayNs) {
+    distanceNs[from][to] = oneWayNs;
   }
 
   public void slow(int from, int to, double factor) {

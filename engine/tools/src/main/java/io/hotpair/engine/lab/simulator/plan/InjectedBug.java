@@ -140,6 +140,10 @@ public enum InjectedBug {
   ACCEPT_THE_NEW_HOSTS_BOOT("R1"),
   /** The primary admits a replica that has appended the records, but has not applied them (J2). */
   ADMIT_BEFORE_APPLYING("J2"),
+  /** The watchdog promotes a node of the inactive site without an operator (X2). */
+  PROMOTE_THE_INACTIVE_SITE("X2"),
+  /** A site switch moves the primary to a node that was not admitted (X1). */
+  SWITCH_WITHOUT_AN_ADMISSION("X1"),
   /** An observer sends acks as if it were a joining replica (P12). */
   COUNT_ON_AN_OBSERVER("P12"),
   /** A snapshot is completed before the outputs that it covers are fsynced (O4). */

@@ -28,7 +28,26 @@ public enum RunKind {
    * Two clusters run side by side, joined by a link or by a cycle of links. Both have the faults of
    * one of the other kinds (K1 to K3).
    */
-  SYSTEM;
+  SYSTEM,
+
+  /** The faults of a transient run hit two sites, while an operator switches between them (X1). */
+  SITE_SWITCH,
+
+  /**
+   * A site is lost, often during a switch. An operator promotes the other, and the first returns
+   * (X2).
+   */
+  SITE_LOSS;
+
+  /** Returns whether the cluster has a second site, with two more nodes and one more watchdog. */
+  public boolean hasSites() {
+    return this == SITE_SWITCH || this == SITE_LOSS;
+  }
+
+  /** Returns whether an operator gives up committed records. */
+  public boolean isLossy() {
+    return this == RECOVERY || this == SITE_LOSS;
+  }
 
   /** The name that {@code hotpair simulate} accepts and prints. */
   @Override

@@ -3,6 +3,9 @@ package io.hotpair.engine.lab.simulator.plan;
 import io.hotpair.engine.internal.adapter.AdapterSettings;
 import io.hotpair.engine.internal.adapter.RegistrationTimings;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
+import io.hotpair.engine.kernel.model.ProcessIds;
+import io.hotpair.engine.kernel.model.Site;
+import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.PeerTimeouts;
 import io.hotpair.engine.kernel.node.membership.Probation;
@@ -13,6 +16,7 @@ import io.hotpair.engine.lab.simulator.base.SimRandom;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -57,6 +61,7 @@ public final class RunParameters {
           Fault.REJECTED_OPERATION);
 
   private final int nodes;
+  private final Sites sites;
   private final int clients;
   private final Durability durability;
 
@@ -100,10 +105,11 @@ public final class RunParameters {
       Stress stress,
       Predicate<InjectedBug> isInjected,
       SimRandom random) {
-    nodes = options.nodes();
+    nodes = options.allNodes();
+    sites = options.kind().hasSites() ? sitesOf(options) : Sites.NONE;
     boolean isLong = options.kind() == RunKind.LONG_LIFE;
     // These kinds wait for joining replicas under load.
-    boolean isScripted = isLong || options.kind() == RunKind.RECOVERY;
+    boolean isScripted = isLong || options.kind().isLossy();
     Set<Fault> allowed = new HashSet<>(options.faults());
     if (isScripted) {
       allowed.retainAll(SCRIPTED_RUN_FAULTS);
@@ -117,7 +123,9 @@ public final class RunParameters {
     Durability drawn = random.oneOf(Durability.values());
     durability = stress == null || stress.durability() == null ? drawn : stress.durability();
     double share = isFocused ? 1 : random.between(0.1, 0.7);
-    long frequencyNs = random.scaled(25 * MS, isFocused ? 80 * MS : 250 * MS);
+    // A switch begins only in a calm moment.
+    long frequencyNs =
+        random.scaled(25 * MS, isFocused ? 80 * MS : 250 * MS) * (sites.exist() ? 6 : 1);
     for (Fault fault :
         EnumSet.complementOf(
             EnumSet.of(
@@ -182,6 +190,17 @@ public final class RunParameters {
         isInjected.test(InjectedBug.OVERLAP_FSYNCS_WITH_A_MAPPED_STANDBY)
             || (stress == null && durability == Durability.FORCED && random.happens(0.3));
     mappedId = isMixed ? random.below(nodes) : -1;
+  }
+
+  /** The last two nodes and the last watchdog are in the second site. */
+  private static Sites sitesOf(SimulationOptions options) {
+    long east = (1L << options.nodes()) - 1;
+    int last = options.allWatchdogs() - 1;
+    for (int turn = 0; turn < last; turn++) {
+      east |= 1L << ProcessIds.watchdog(turn);
+    }
+    long west = 3L << options.nodes() | 1L << ProcessIds.watchdog(last);
+    return new Sites(List.of(new Site("east", east), new Site("west", west)));
   }
 
   /** Every real cluster prunes its logs sooner or later, so most runs should. */
@@ -265,6 +284,10 @@ public final class RunParameters {
 
   public int nodes() {
     return nodes;
+  }
+
+  public Sites sites() {
+    return sites;
   }
 
   public int clients() {

@@ -30,6 +30,16 @@ public record SimulationOptions(
     faults = Set.copyOf(faults);
   }
 
+  /** Returns the number of nodes in all sites. */
+  public int allNodes() {
+    return kind.hasSites() ? nodes + 2 : nodes;
+  }
+
+  /** Returns the number of watchdogs in all sites. */
+  public int allWatchdogs() {
+    return kind.hasSites() ? Math.min(3, watchdogs + 1) : watchdogs;
+  }
+
   /** Returns a copy with different faults. */
   public SimulationOptions with(Set<Fault> otherFaults) {
     return new SimulationOptions(kind, nodes, watchdogs, otherFaults, userService);

@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.simulator.scripts;
 
+import io.hotpair.engine.kernel.model.Site;
 import io.hotpair.engine.kernel.watchdog.WatchdogProtocol;
 import io.hotpair.engine.kernel.watchdog.status.AcceptancePlan;
 import io.hotpair.engine.kernel.watchdog.status.Blocker;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -82,6 +84,26 @@ public final class Recoveries {
     action.run();
     loseAllBut(chosen);
     promote(chosen, restartOneWatchdog(false));
+  }
+
+  /** Loses a site, and promotes a node of the other, unless that serves by itself. */
+  void loseSite(Site lost) {
+    lose(process -> lost.has(process.id()) || process.isObserver());
+    for (SimWatchdog watchdog : sim.watchdogs()) {
+      if (watchdog.isIn(lost)) {
+        watchdog.suspend();
+        returns.add(watchdog::heal);
+      }
+    }
+    if (!sim.await(
+        () ->
+            !lost.has(primary().id()) && lost.membersIn(sim.watchdog().view()) == 0 && isServing(),
+        FAILOVER_NS / 2)) {
+      List<SimWatchdog> left = sim.watchdogs().stream().filter(each -> !each.isIn(lost)).toList();
+      promote(
+          random.oneOf(nodes.stream().filter(node -> !lost.has(node.id())).toList()),
+          left.contains(sim.watchdog()) ? sim.watchdog() : random.oneOf(left));
+    }
   }
 
   void bringBack() {
@@ -213,8 +235,12 @@ public final class Recoveries {
 
   /** Stops the other processes, or only pauses them so that they return with their old roles. */
   private void loseAllBut(SimNode chosen) {
+    lose(process -> process != chosen);
+  }
+
+  private void lose(Predicate<SimNode> isLost) {
     for (SimNode process : sim.processes()) {
-      if (process == chosen) {
+      if (!isLost.test(process)) {
         continue;
       }
       if (random.happens(0.6)) {

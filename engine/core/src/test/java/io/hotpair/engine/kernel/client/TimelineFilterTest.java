@@ -1,0 +1,41 @@
+package io.hotpair.engine.kernel.client;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.kernel.model.Timeline;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class TimelineFilterTest {
+  private static final long CLUSTER = 5;
+  private static final Timeline PROMOTED = new Timeline(9, List.of());
+
+  private final TimelineFilter.Newest newest = new TimelineFilter.Newest();
+  private final TimelineFilter filter = new TimelineFilter(newest);
+
+  @Test
+  void shouldIgnoreANodeUntilItHasJoinedTheNewTimeline() {
+    assertFalse(filter.onAnnounced(CLUSTER, 0, Timeline.ROOT));
+    assertFalse(filter.isAbandoned(CLUSTER, 0));
+
+    assertTrue(filter.onAnnounced(CLUSTER, 2, PROMOTED));
+    assertTrue(filter.isAbandoned(CLUSTER, 0));
+    assertFalse(filter.isAbandoned(CLUSTER, 2));
+
+    assertFalse(filter.onAnnounced(CLUSTER, 0, PROMOTED));
+    assertFalse(filter.isAbandoned(CLUSTER, 0));
+  }
+
+  @Test
+  void shouldKeepANewSessionFromTheOldTimelineOfItsClusterOnly() {
+    filter.onAnnounced(CLUSTER, 2, PROMOTED);
+    TimelineFilter later = new TimelineFilter(newest);
+
+    later.onAnnounced(CLUSTER, 0, Timeline.ROOT);
+    later.onAnnounced(CLUSTER + 1, 1, Timeline.ROOT);
+
+    assertTrue(later.isAbandoned(CLUSTER, 0));
+    assertFalse(later.isAbandoned(CLUSTER + 1, 1));
+  }
+}
