@@ -20,7 +20,8 @@ final class CommandGroups {
               "Run a cluster",
               List.of("doctor", "node", "watchdog", "gateway", "key", "settings", "cache")),
           new Group("Monitor", List.of("status", "console", "follow")),
-          new Group("Maintain", List.of("move", "drain", "snapshot", "backup", "journal")),
+          new Group(
+              "Maintain", List.of("move", "switch", "drain", "snapshot", "backup", "journal")),
           new Group(
               "Recover",
               List.of("promote", "accept", "restore", "resume", "skip", "rules", "wire")),

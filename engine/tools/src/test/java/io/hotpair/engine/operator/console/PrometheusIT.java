@@ -83,13 +83,13 @@ class PrometheusIT {
     awaitAnswer(
         "query=hotpair_node_role{role=\"primary\",process=\"node-1\"} == 1", "node-1", true);
     awaitAnswer("query=hotpair_watchdog_failover_seconds_count", ",\"1\"]", true);
-    for (String shown : dashboard()) {
-      awaitAnswer("query=" + shown, "\"result\":[{", true);
-    }
 
     system.start("a", "node");
     awaitAnswer(serving, ",\"2\"]", true);
     awaitAnswer(alert, "HotpairNoSpare", false);
+    for (String shown : dashboard()) {
+      awaitAnswer("query=" + shown, "\"result\":[{", true);
+    }
 
     for (String host : List.of(ShownSystem.WATCHDOG, "a", "b")) {
       system.kill(host);
