@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.snapshot.SnapshotPositions;
 import io.hotpair.engine.kernel.state.LinkMove;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.NameRequest;
+import io.hotpair.engine.kernel.state.RecordNumbers;
 import io.hotpair.journal.record.RecordFlyweight;
 import java.nio.ByteOrder;
 
@@ -27,11 +28,13 @@ record Delivered(long number, long epoch, long clusterId) {
   /** Returns the position after a record of the link's session, as a node would compute it. */
   Delivered after(RecordFlyweight record) {
     return switch (record.kind()) {
-      case OPERATION -> record.clientSequence() > number ? afterOutput(record) : this;
+      case OPERATION ->
+          RecordNumbers.storedLinkPosition(record) > number ? afterOutput(record) : this;
       case SESSION_NAME -> afterBinding(record);
       case LINK_MOVE -> {
         LinkMove move =
-            LinkMove.decode(record.clientSequence(), record.buffer(), record.payloadOffset());
+            LinkMove.decode(
+                RecordNumbers.storedLinkPosition(record), record.buffer(), record.payloadOffset());
         yield new Delivered(move.number(), move.epoch(), move.clusterId());
       }
       default -> this;
@@ -41,7 +44,7 @@ record Delivered(long number, long epoch, long clusterId) {
   private Delivered afterOutput(RecordFlyweight record) {
     int epochAt = record.payloadOffset() + record.payloadLength() - LinkSession.EPOCH_LENGTH;
     long outputEpoch = record.buffer().getLong(epochAt, ByteOrder.LITTLE_ENDIAN);
-    return new Delivered(record.clientSequence(), outputEpoch, clusterId);
+    return new Delivered(RecordNumbers.storedLinkPosition(record), outputEpoch, clusterId);
   }
 
   private Delivered afterBinding(RecordFlyweight record) {

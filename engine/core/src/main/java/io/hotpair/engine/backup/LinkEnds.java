@@ -4,6 +4,7 @@ import io.hotpair.engine.config.SystemSettings.Link;
 import io.hotpair.engine.internal.snapshot.SnapshotPositions;
 import io.hotpair.engine.kernel.state.LinkMove;
 import io.hotpair.engine.kernel.state.LinkSession;
+import io.hotpair.engine.kernel.state.RecordNumbers;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.journal.manifest.BackupFile;
 import io.hotpair.journal.manifest.BackupFile.Log;
@@ -87,7 +88,10 @@ final class LinkEnds {
             && record.sessionId() == sessionId
             && record.timestampNs() > timeNs) {
           LinkMove move =
-              LinkMove.decode(record.clientSequence(), record.buffer(), record.payloadOffset());
+              LinkMove.decode(
+                  RecordNumbers.storedLinkPosition(record),
+                  record.buffer(),
+                  record.payloadOffset());
           if (move.number() < move.formerNumber()) {
             return record.sequence();
           }

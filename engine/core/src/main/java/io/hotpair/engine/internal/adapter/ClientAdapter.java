@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.adapter;
 
 import io.hotpair.engine.kernel.model.PositionRequest;
+import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.outputs.FollowRequest;
 import io.hotpair.engine.kernel.outputs.LinkConfirmation;
@@ -37,7 +38,7 @@ final class ClientAdapter implements IngressHandler {
    * network, because they belong to links and in-process clients.
    */
   private boolean isIgnored(long sessionId) {
-    return unserved.isWaiting() || sessionId <= 0 || node.protocol().isInactive();
+    return unserved.isWaiting() || !SessionIds.isRemote(sessionId) || node.protocol().isInactive();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.adapter;
 
+import io.hotpair.engine.internal.wire.BacklogMark;
 import io.hotpair.engine.internal.wire.TimelineFrame;
 import io.hotpair.engine.kernel.node.membership.FollowedSites;
 import io.hotpair.engine.kernel.state.AnswerChannel;
@@ -44,12 +45,19 @@ final class ClientChannel implements AnswerChannel {
       DirectBuffer buffer,
       int offset,
       int length) {
+    boolean isBacklog = status == Status.BACKLOG || status == Status.BACKLOG_BEFORE_OPENING;
     SendResult announcement = announceHistory(sessionId);
     return resultOf(
         announcement != SendResult.SENT
             ? announcement
             : publisher.publish(
-                wireStatus(status), sessionId, clientSequence, sequence, buffer, offset, length));
+                wireStatus(status),
+                sessionId,
+                clientSequence,
+                isBacklog ? BacklogMark.SEQUENCE : sequence,
+                buffer,
+                offset,
+                length));
   }
 
   @Override
@@ -75,9 +83,9 @@ final class ClientChannel implements AnswerChannel {
     return switch (status) {
       case OK -> AnswerStatus.OK;
       case REPEAT -> AnswerStatus.REPEAT;
-      case SESSION_OPENED -> AnswerStatus.SESSION_OPENED;
+      case SESSION_OPENED, BACKLOG -> AnswerStatus.SESSION_OPENED;
       case SESSION_CLOSED -> AnswerStatus.SESSION_CLOSED;
-      case TAKES_NOTHING -> AnswerStatus.TAKES_NOTHING;
+      case TAKES_NOTHING, BACKLOG_BEFORE_OPENING -> AnswerStatus.TAKES_NOTHING;
       case SESSION_REFUSED -> AnswerStatus.SESSION_REFUSED;
       case NO_ANSWER -> AnswerStatus.NO_ANSWER;
       case QUERY_ANSWERED -> AnswerStatus.QUERY_ANSWERED;

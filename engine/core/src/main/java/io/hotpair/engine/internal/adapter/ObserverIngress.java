@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.adapter;
 
 import io.hotpair.engine.kernel.model.Generations;
+import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.model.WireVersion5;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.transport.message.IngressHandler;
@@ -28,7 +29,7 @@ final class ObserverIngress implements IngressHandler {
       DirectBuffer buffer,
       int offset,
       int length) {
-    if (sessionId <= 0 || WireVersion5.needsSequencedQuery(atLeast)) {
+    if (!SessionIds.isRemote(sessionId) || WireVersion5.needsSequencedQuery(atLeast)) {
       return true; // only the primary can sequence a query
     }
     if (atLeast > node.protocol().committed()) {
@@ -41,7 +42,7 @@ final class ObserverIngress implements IngressHandler {
 
   @Override
   public boolean onPositionQuery(PositionQuery query, boolean isForbidden, DirectBuffer bytes) {
-    if (query.sessionId() <= 0 || !Generations.isSequence(query.atLeast())) {
+    if (!SessionIds.isRemote(query.sessionId()) || !Generations.isSequence(query.atLeast())) {
       return true;
     }
     if (query.atLeast() > node.protocol().committed()) {

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.client;
 
+import io.hotpair.engine.internal.wire.BacklogMark;
 import io.hotpair.engine.internal.wire.TimelineFrame;
 import io.hotpair.engine.kernel.client.Reply;
 import io.hotpair.engine.kernel.client.SendLimit;
@@ -14,7 +15,6 @@ import io.hotpair.engine.kernel.node.links.LinkSubscriber;
 import io.hotpair.engine.kernel.outputs.FollowRequest;
 import io.hotpair.engine.kernel.outputs.LinkConfirmation;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
-import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.kernel.state.OperationChecksums;
 import io.hotpair.transport.frame.ClusterId;
@@ -105,7 +105,7 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
   }
 
   private static Reply.Kind kindOf(AnswerStatus status, long sequence) {
-    boolean isBacklog = sequence == AnswerChannel.BACKLOG;
+    boolean isBacklog = sequence == BacklogMark.SEQUENCE;
     return switch (status) {
       case OK, REPEAT -> Reply.Kind.ANSWER;
       case NO_ANSWER -> Reply.Kind.NO_ANSWER;

@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.node;
 
 import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
@@ -215,7 +216,7 @@ public final class RelayInbox {
    * no pending messages.
    */
   private void requestIfSilent(long sessionId) {
-    if (sessionId > 0 && nowNs - ingress.receivedAtNs(sessionId) >= silenceNs) {
+    if (SessionIds.isRemote(sessionId) && nowNs - ingress.receivedAtNs(sessionId) >= silenceNs) {
       output.requestRelay(sessionId, true);
     }
   }

@@ -7,13 +7,6 @@ import org.agrona.DirectBuffer;
  * blocks. Channels to the same address may share a stream.
  */
 public interface AnswerChannel extends AutoCloseable {
-  /**
-   * As the sequence of SESSION_OPENED or TAKES_NOTHING, reports that the primary is working off a
-   * backlog (L5). Earlier clients ignore the mark, and take the first message for a probe's
-   * response.
-   */
-  long BACKLOG = 1;
-
   @FunctionalInterface
   interface Opener {
     /** Starts to open a channel to a client's response address. */
@@ -27,6 +20,10 @@ public interface AnswerChannel extends AutoCloseable {
     SESSION_CLOSED,
     /** Intake is paused. The payload is the reason, in UTF-8. */
     TAKES_NOTHING,
+    /** The primary is working off a backlog (L5). The payload is that of SESSION_OPENED. */
+    BACKLOG,
+    /** The same, for a client whose session is not open yet. The payload is the reason. */
+    BACKLOG_BEFORE_OPENING,
     /** There is no room for another session. */
     SESSION_REFUSED,
     /** The operation was applied, but its answer is unavailable. The payload is the reason. */

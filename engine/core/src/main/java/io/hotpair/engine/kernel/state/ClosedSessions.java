@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.state;
 
+import io.hotpair.engine.kernel.model.SessionIds;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 import org.agrona.collections.LongHashSet;
@@ -28,7 +29,7 @@ public final class ClosedSessions {
    * must be able to reopen after a failover.
    */
   public void add(long sessionId) {
-    if (sessionId > 0 && ids.add(sessionId)) {
+    if (SessionIds.isRemote(sessionId) && ids.add(sessionId)) {
       int index = index(count);
       if (index == inOrder.length) {
         inOrder = Arrays.copyOf(inOrder, 2 * index);

@@ -117,7 +117,7 @@ public final class ReplicatedState implements ServiceContext {
               CloseRecord.decode(record.buffer(), record.offset(), record.length()));
       case SESSION_NAME -> onSessionName(record);
       case LINK_MOVE -> onLinkMove(record);
-      case TIMER -> onTimer(record.clientSequence(), record.timestampNs());
+      case TIMER -> onTimer(RecordNumbers.timerId(record), record.timestampNs());
       case RULES -> onRulesRecord(record);
       case EPOCH_START, ADMIT, CANCEL_ADMIT, OUTPUT, QUERY, NULL_VAL -> {
         // These records do not affect the service.
@@ -321,7 +321,8 @@ public final class ReplicatedState implements ServiceContext {
   private void onLinkMove(Operation record) {
     Session session = sessions.get(record.sessionId());
     if (session != null && session.isLink()) {
-      session.moveLink(LinkMove.decode(record.clientSequence(), record.buffer(), record.offset()));
+      session.moveLink(
+          LinkMove.decode(RecordNumbers.linkPosition(record), record.buffer(), record.offset()));
     }
   }
 
@@ -344,7 +345,7 @@ public final class ReplicatedState implements ServiceContext {
 
   private void onRulesRecord(Operation record) {
     boolean wereSendersKnown = RulesFeature.SENDERS_ARE_KNOWN.isIn(rules);
-    int stated = WindowField.of(record.clientSequence());
+    int stated = RecordNumbers.window(record);
     if (stated != WindowField.ABSENT && !RulesFeature.SESSIONS_KEEP_THEIR_WINDOW.isIn(rules)) {
       // The records of the sessions that are already open state no window.
       sessions.values().forEach(session -> session.window(stated));

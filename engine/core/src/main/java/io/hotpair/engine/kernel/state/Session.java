@@ -1,5 +1,7 @@
 package io.hotpair.engine.kernel.state;
 
+import io.hotpair.engine.kernel.model.SessionIds;
+
 /** The replicated state of one client session. Used only on the apply thread. */
 public final class Session {
   /**
@@ -180,7 +182,7 @@ public final class Session {
    * Returns whether the client is another process, as opposed to an in-process client or a link.
    */
   public boolean isRemote() {
-    return id > 0;
+    return SessionIds.isRemote(id);
   }
 
   /** Returns whether this session belongs to a link from another component. */

@@ -2,6 +2,7 @@ package io.hotpair.engine.operator.inspect;
 
 import io.hotpair.engine.internal.text.ServiceCodec;
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.state.LinkMove;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.NameRequest;
@@ -216,7 +217,7 @@ final class RecordText {
         json.put("hotpairRules", next.hotpair()).put("serviceRules", next.service());
       }
       case OUTPUT -> {
-        if (record.sessionId() < 0) {
+        if (SessionIds.isInProcess(record.sessionId())) {
           json.put("stream", streamName((int) -record.sessionId()));
         } else {
           json.put("owner", record.sessionId());

@@ -11,6 +11,7 @@ import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.RefusalCause;
+import io.hotpair.engine.kernel.node.ring.RepeatRequest;
 import io.hotpair.engine.kernel.node.ring.RingSlot;
 import io.hotpair.engine.kernel.node.sessions.Egress;
 import io.hotpair.engine.kernel.node.sessions.QueryHandler;
@@ -224,7 +225,8 @@ public final class ApplyStage {
         } else if (slot.kind() == RecordKind.QUERY) {
           queries.onQuery(slot, slot.positionRequest(), lastApplied);
         } else {
-          egress.onRepeatRequest(state.session(slot.sessionId()), slot.clientSequence());
+          egress.onRepeatRequest(
+              state.session(slot.sessionId()), RepeatRequest.of(slot), slot.clientSequence());
         }
       }
       case DROPPED -> {

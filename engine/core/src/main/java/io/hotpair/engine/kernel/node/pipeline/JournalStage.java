@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.node.pipeline;
 
 import io.hotpair.engine.kernel.model.Invariants;
 import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
@@ -10,6 +11,7 @@ import io.hotpair.engine.kernel.node.ring.ClientSequences;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.RingSlot;
 import io.hotpair.engine.kernel.node.ring.SlotState;
+import io.hotpair.engine.kernel.state.RecordNumbers;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.record.BatchWriter;
 import io.hotpair.journal.record.RecordWriter;
@@ -130,7 +132,8 @@ final class JournalStage {
   private boolean isWanted(RingSlot slot) {
     if (slot.kind() == RecordKind.EPOCH_START) {
       // Drop an EpochStart whose view has been replaced by a newer view.
-      return protocol.awaitsEpochStart() && slot.clientSequence() == protocol.view().version();
+      return protocol.awaitsEpochStart()
+          && RecordNumbers.viewVersion(slot) == protocol.view().version();
     }
     if (slot.kind() == RecordKind.QUERY && !sequenced.rules().areQueriesSequenced()) {
       return false;
@@ -142,7 +145,7 @@ final class JournalStage {
     // briefly the primary. The client is notified and offers it again.
     boolean isLate =
         (slot.kind() == RecordKind.OPERATION || slot.kind() == RecordKind.SESSION_NAME)
-            && slot.sessionId() < 0
+            && SessionIds.isInProcess(slot.sessionId())
             && sequenced.sessions().last(slot.sessionId()) == ClientSequences.UNKNOWN;
     return protocol.isSequencing() && !isLate;
   }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node.pipeline;
 
+import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
@@ -75,7 +76,8 @@ final class RecordFeed {
       if (!isNext(viewEpoch, batch, NOT_AN_EPOCH_START)) {
         continue;
       }
-      if (batch.sessionId() > 0) { // links and in-process clients need a callback per record
+      if (SessionIds.isRemote(
+          batch.sessionId())) { // links and in-process clients need a callback per record
         batch.extendToRun((int) ring.freeForRecords(), ring.maxLengthInRun());
       }
       if (!take(batch)) {
@@ -130,7 +132,7 @@ final class RecordFeed {
     protocol.onTaken(next.epoch(), next.sequence(), next.count());
     receivedBytes += next.runLength();
     receivedRecords += next.count();
-    if (next.sessionId() < 0) {
+    if (SessionIds.isInProcess(next.sessionId())) {
       inProcessSequence = next.sequence();
     }
     return true;

@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node.ring;
 
+import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.state.ClosedSessions;
 import io.hotpair.journal.sbe.RecordKind;
 import java.util.function.LongConsumer;
@@ -51,7 +52,7 @@ public final class ClientSequences {
     int count = 0;
     Long2LongHashMap.KeyIterator ids = lastOf.keySet().iterator();
     while (ids.hasNext()) {
-      count += ids.nextValue() > 0 ? 1 : 0;
+      count += SessionIds.isRemote(ids.nextValue()) ? 1 : 0;
     }
     return count;
   }

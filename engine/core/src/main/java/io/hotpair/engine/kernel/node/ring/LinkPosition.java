@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.node.ring;
 import io.hotpair.engine.kernel.state.LinkMove;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.NameRequest;
+import io.hotpair.engine.kernel.state.RecordNumbers;
 import io.hotpair.journal.sbe.RecordKind;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -32,10 +33,10 @@ public final class LinkPosition {
   void onJournaled(RingSlot slot) {
     if (slot.kind() == RecordKind.OPERATION) {
       long outputEpoch = LinkSession.epochOf(slot);
-      if (slot.clientSequence() != number + 1 || outputEpoch != epoch) {
+      if (RecordNumbers.linkPosition(slot) != number + 1 || outputEpoch != epoch) {
         remember(slot);
       }
-      number = slot.clientSequence();
+      number = RecordNumbers.linkPosition(slot);
       epoch = outputEpoch;
     } else if (slot.kind() == RecordKind.SESSION_NAME
         && !LinkSession.isBindingFinal(clusterId, number)) {
@@ -43,7 +44,8 @@ public final class LinkPosition {
       clusterId = NameRequest.decode(slot.buffer(), slot.offset(), slot.length()).holderId();
     } else if (slot.kind() == RecordKind.LINK_MOVE) {
       remember(slot);
-      LinkMove move = LinkMove.decode(slot.clientSequence(), slot.buffer(), slot.offset());
+      LinkMove move =
+          LinkMove.decode(RecordNumbers.linkPosition(slot), slot.buffer(), slot.offset());
       jumpTo(move.number(), move.epoch(), move.clusterId());
     }
   }

@@ -289,9 +289,9 @@ public final class SlotPublisher {
   }
 
   /**
-   * Publishes a local request to resend an answer. A client sequence of 0 refers to the opening of
-   * the session. If the requests' share is full, the request is dropped so that it does not block
-   * later messages, and the client repeats it.
+   * Publishes a local request to resend something ({@link RepeatRequest}). If the requests' share
+   * is full, the request is dropped so that it does not block later messages, and the client
+   * repeats it.
    */
   public void repeatRequest(long sessionId, long clientSequence) {
     long position = ring.tryClaimForRequest(false);

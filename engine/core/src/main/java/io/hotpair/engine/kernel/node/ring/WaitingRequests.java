@@ -45,7 +45,7 @@ public final class WaitingRequests {
 
   /** Returns whether a session's opening, its refusal or a probe is in the ring. */
   public boolean hasOpening(long sessionId) {
-    return has(sessionId, 0, RecordKind.OPERATION, null);
+    return has(sessionId, RepeatRequest.OPENING_NUMBER, RecordKind.OPERATION, null);
   }
 
   public boolean hasQuery(long sessionId, long number) {
@@ -118,7 +118,7 @@ public final class WaitingRequests {
   private long numberAt(long position) {
     RingSlot slot = ring.slot(position);
     return slot.kind() == RecordKind.SESSION_OPEN
-        ? 0
+        ? RepeatRequest.OPENING_NUMBER
         : slot.clientSequence() + slot.indexOf(position);
   }
 

@@ -85,9 +85,9 @@ final class ClientNotifier {
     }
     for (Requester client; (client = requesters.poll()) != null; ) {
       if (why == null) {
-        sendReason(client, AnswerChannel.BACKLOG, textOf(BACKLOG));
+        sendReason(client, Status.BACKLOG_BEFORE_OPENING, textOf(BACKLOG));
       } else {
-        sendReason(client, 0, textOf(why));
+        sendReason(client, Status.TAKES_NOTHING, textOf(why));
       }
     }
   }
@@ -96,7 +96,7 @@ final class ClientNotifier {
     return new UnsafeBuffer(why.getBytes(StandardCharsets.UTF_8));
   }
 
-  private void sendReason(Requester client, long mark, UnsafeBuffer why) {
+  private void sendReason(Requester client, Status status, UnsafeBuffer why) {
     AnswerChannel channel = channels.get(client.sessionId());
     if (channel == null) {
       if (channels.size() == MAX_REQUESTERS) {
@@ -105,7 +105,7 @@ final class ClientNotifier {
       channel = opener.open(client.responseStreamId(), client.responseChannel());
       channels.put(client.sessionId(), channel);
     }
-    channel.send(Status.TAKES_NOTHING, client.sessionId(), 0, mark, why, 0, why.capacity());
+    channel.send(status, client.sessionId(), 0, 0, why, 0, why.capacity());
   }
 
   private void closeOldest() {

@@ -2,15 +2,16 @@ package io.hotpair.engine.kernel.node.sessions;
 
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.RulesFeature;
+import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.node.ring.RefusalCause;
+import io.hotpair.engine.kernel.node.ring.RepeatRequest;
 import io.hotpair.engine.kernel.outputs.FollowRequest;
 import io.hotpair.engine.kernel.outputs.OutputSender;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.NameReply;
-import io.hotpair.engine.kernel.state.OperationChecksums;
 import io.hotpair.engine.kernel.state.SendQueue;
 import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.journal.record.OutputRecord;
@@ -25,9 +26,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * callbacks. Runs on the apply thread.
  */
 public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputSender.Clients {
-  /** The client sequence of a request to confirm a session: a repeated open, or a probe. */
-  static final long OPENING = 0;
-
   private final AnswerChannel.Opener opener;
   private final SharedRole sharedRole;
   private final UnsafeBuffer configuration = new UnsafeBuffer(new byte[5 * Integer.BYTES]);
@@ -123,7 +121,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
 
   private SessionEgress open(Session session) {
     SessionEgress egress = egresses.get(session.id());
-    if (egress == null && session.id() > 0) {
+    if (egress == null && session.isRemote()) {
       AnswerChannel channel = opener.open(session.responseStreamId(), session.responseChannel());
       egress = new SessionEgress(session, channel, configuration, unsent, refusedBudget);
       egresses.put(session.id(), egress);
@@ -135,7 +133,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   @Override
   public void onAnswer(
       Session session, long clientSequence, long sequence, DirectBuffer buffer, int length) {
-    if (session.id() < 0) {
+    if (SessionIds.isInProcess(session.id())) {
       InProcessClient client = inProcess.client(session.id());
       if (client != null) {
         client.onAnswer(clientSequence, sequence, buffer, length);
@@ -162,7 +160,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
 
   @Override
   public void onRepeat(Session session, long clientSequence) {
-    if (session.id() > 0 && isAnswering()) {
+    if (session.isRemote() && isAnswering()) {
       egresses.get(session.id()).sendRepeat(clientSequence);
     }
   }
@@ -223,7 +221,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   @Override
   public void onOpened(Session session) {
     boolean mustNotify = isAnswering();
-    if (session.id() > 0 && isActive) {
+    if (session.isRemote() && isActive) {
       SessionEgress egress = open(session);
       if (mustNotify && !session.isClosedByService()) {
         egress.sendOpened();
@@ -254,11 +252,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
         egress.session().responseStreamId(), egress.session().responseChannel(), -1);
   }
 
-  /**
-   * Handles a retransmitted operation, an {@link #OPENING}, or an {@link
-   * OperationChecksums#REQUEST}.
-   */
-  public void onRepeatRequest(Session session, long clientSequence) {
+  public void onRepeatRequest(Session session, RepeatRequest request, long clientSequence) {
     if (session == null) {
       return;
     }
@@ -266,11 +260,11 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
       sendClosedByService(session, clientSequence);
     } else if (session.hasLostName()) {
       onNameLost(session); // also for a probe, because an idle client sends nothing else
-    } else if (clientSequence == OperationChecksums.REQUEST) {
+    } else if (request == RepeatRequest.CHECKSUMS) {
       if (isAnswering()) {
         egresses.get(session.id()).sendChecksums();
       }
-    } else if (clientSequence == OPENING) {
+    } else if (request == RepeatRequest.OPENING) {
       onOpened(session);
     } else if (clientSequence <= session.lastClientSequence()) {
       onRepeat(session, clientSequence);
@@ -338,7 +332,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
    *     so has had no effect.
    */
   public void onDropped(long sessionId, long clientSequence, long epoch) {
-    InProcessClient client = sessionId < 0 ? inProcess.client(sessionId) : null;
+    InProcessClient client = SessionIds.isInProcess(sessionId) ? inProcess.client(sessionId) : null;
     if (client != null && epoch == 0) {
       client.onDropped(clientSequence);
     } else if (client != null) {
@@ -356,7 +350,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
    * without notification.
    */
   public void onNameRequestDropped(long sessionId) {
-    InProcessClient client = sessionId < 0 ? inProcess.client(sessionId) : null;
+    InProcessClient client = SessionIds.isInProcess(sessionId) ? inProcess.client(sessionId) : null;
     if (client != null) {
       client.onNameRequestDropped();
     }

@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.node.sessions;
 
 import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.model.RulesFeature;
+import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.model.WireVersion5;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
@@ -12,6 +13,7 @@ import io.hotpair.engine.kernel.node.ring.ClientSequences;
 import io.hotpair.engine.kernel.node.ring.Offers;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.RefusalCause;
+import io.hotpair.engine.kernel.node.ring.RepeatRequest;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
 import io.hotpair.engine.kernel.node.ring.SlotState;
 import io.hotpair.engine.kernel.node.ring.WaitingRequests;
@@ -183,14 +185,14 @@ public final class IngressFeed {
     if (!noteAlive(sessionId)) {
       return true;
     }
-    observer.on(StageObserver.Stage.INGRESS, sessionId, Egress.OPENING, 0);
+    observer.on(StageObserver.Stage.INGRESS, sessionId, RepeatRequest.OPENING_NUMBER, 0);
     long last = clientSequences.last(sessionId);
     if (answered > last && protocol.isSequencing() && !isIntakePaused) {
       // The client has answers that this journal lacks. A deposed primary can conclude that by
       // mistake, but its record never commits.
       return close(sessionId, last, CloseReason.HISTORY_LOST);
     }
-    onDuplicate(sessionId, Egress.OPENING);
+    onDuplicate(sessionId, RepeatRequest.OPENING_NUMBER);
     return true;
   }
 
@@ -234,7 +236,7 @@ public final class IngressFeed {
       return true;
     }
     if (isKnown) {
-      publisher.repeatRequest(sessionId, Egress.OPENING);
+      publisher.repeatRequest(sessionId, RepeatRequest.OPENING_NUMBER);
       return true;
     }
     if (!protocol.isSequencing()) {
@@ -245,7 +247,7 @@ public final class IngressFeed {
       notifier.onSessionOpen(sessionId, responseStreamId, responseChannel);
       return true;
     }
-    if (sessionId <= 0
+    if (!SessionIds.isRemote(sessionId)
         || clientSequences.isClosed(sessionId)
         || responseChannel.length() > maxOperationLength / 2) {
       return true;

@@ -24,35 +24,23 @@ final class SessionEgress extends SendQueue.Sender {
 
   private static final String CLOSED_BY_SERVICE = "the service closed the session";
 
-  /** Where the session is in its life, and which notices its client is still owed. */
+  /** Where the session is in its life, as far as its client has been told. */
   private enum State {
-    /** No notice is due. */
+    /** Answers flow. */
     OPEN,
-    /** SESSION_OPENED is due, before any answer. */
-    OPENED_DUE,
     /** The service has closed the session. SESSION_CLOSED is due, after all answers. */
-    CLOSED_DUE,
-    /** The service has closed the session before SESSION_OPENED could be sent. */
-    BOTH_DUE,
+    CLOSING,
+    /** SESSION_CLOSED is sent. Until SESSION_CLOSE is applied, the client may ask for it again. */
+    CLOSED,
     /** The session has ended. The channel stays open only for the refused messages. */
     DRAINING,
     /** The channel is closed. */
     ENDED;
 
-    boolean isOpenedDue() {
-      return this == OPENED_DUE || this == BOTH_DUE;
-    }
-
-    boolean isClosedDue() {
-      return this == CLOSED_DUE || this == BOTH_DUE;
-    }
-
     boolean mayBecome(State next) {
       return switch (this) {
-        case OPEN -> next != BOTH_DUE;
-        case OPENED_DUE -> next != CLOSED_DUE;
-        case CLOSED_DUE -> next != OPENED_DUE;
-        case BOTH_DUE -> next != OPEN && next != OPENED_DUE;
+        case OPEN -> next != OPEN && next != CLOSED;
+        case CLOSING, CLOSED -> next != OPEN;
         case DRAINING, ENDED -> next == ENDED;
       };
     }
@@ -72,6 +60,9 @@ final class SessionEgress extends SendQueue.Sender {
 
   private State state = State.OPEN;
   private boolean isEverConnected;
+
+  /** Whether SESSION_OPENED must precede the next answer. Each probe asks for it again. */
+  private boolean isOpenedDue;
 
   /** The latest unsent reply about the session's name, or null if there is none. */
   private DirectBuffer nameReplyDue;
@@ -111,7 +102,7 @@ final class SessionEgress extends SendQueue.Sender {
     this.terms = terms;
   }
 
-  /** Makes every transition. Each probe causes two, so they are not logged. */
+  /** Makes every transition. */
   private void become(State next) {
     assert state.mayBecome(next) : "a session's egress cannot go from " + state + " to " + next;
     state = next;
@@ -135,8 +126,8 @@ final class SessionEgress extends SendQueue.Sender {
   }
 
   private boolean hasBacklog() {
-    return state.isOpenedDue()
-        || state.isClosedDue()
+    return isOpenedDue
+        || state == State.CLOSING
         || nameReplyDue != null
         || (firstUnsent != 0 && firstUnsent <= lastDue);
   }
@@ -195,7 +186,8 @@ final class SessionEgress extends SendQueue.Sender {
   }
 
   void sendOpened() {
-    become(state.isClosedDue() ? State.BOTH_DUE : State.OPENED_DUE);
+    assert state.compareTo(State.DRAINING) < 0 : "an ended session is not confirmed";
+    isOpenedDue = true;
     sendOrQueue();
   }
 
@@ -206,7 +198,7 @@ final class SessionEgress extends SendQueue.Sender {
   }
 
   void sendAnswer(long clientSequence, long sequence, DirectBuffer buffer, int length) {
-    if (state.isOpenedDue() || firstUnsent != 0) {
+    if (isOpenedDue || firstUnsent != 0) {
       firstUnsent = firstUnsent == 0 ? clientSequence : firstUnsent;
       lastDue = clientSequence;
     } else {
@@ -267,10 +259,10 @@ final class SessionEgress extends SendQueue.Sender {
    * @param repeated the operation that the client has sent again, or 0.
    */
   void sendClosedByService(long repeated) {
-    if (repeated > 0 && repeated <= session.lastClientSequence() && !state.isClosedDue()) {
+    if (repeated > 0 && repeated <= session.lastClientSequence() && state != State.CLOSING) {
       firstUnsent = firstUnsent == 0 ? repeated : Math.min(firstUnsent, repeated);
     }
-    become(state.isOpenedDue() ? State.BOTH_DUE : State.CLOSED_DUE);
+    become(State.CLOSING);
     lastDue = session.lastClientSequence();
     sendOrQueue();
   }
@@ -281,7 +273,7 @@ final class SessionEgress extends SendQueue.Sender {
 
   void sendBacklogReport() {
     if (!isClosedByService()) {
-      sendOrKeep(Status.SESSION_OPENED, 0, AnswerChannel.BACKLOG, terms(), terms.capacity());
+      sendOrKeep(Status.BACKLOG, 0, 0, terms(), terms.capacity());
     }
   }
 
@@ -338,11 +330,11 @@ final class SessionEgress extends SendQueue.Sender {
   /** Sends pending messages until the channel is back-pressured. */
   private int sendBacklog() {
     int count = 0;
-    if (state.isOpenedDue()) {
+    if (isOpenedDue) {
       if (needsRetry(send(Status.SESSION_OPENED, 0, 0, terms(), terms.capacity()))) {
         return count;
       }
-      become(state.isClosedDue() ? State.CLOSED_DUE : State.OPEN);
+      isOpenedDue = false;
       count++;
     }
     if (nameReplyDue != null) {
@@ -370,11 +362,11 @@ final class SessionEgress extends SendQueue.Sender {
       firstUnsent = firstUnsent == session.lastClientSequence() ? 0 : firstUnsent + 1;
       count++;
     }
-    if (state.isClosedDue()) {
+    if (state == State.CLOSING) {
       DirectBuffer text = new UnsafeBuffer(CLOSED_BY_SERVICE.getBytes(StandardCharsets.UTF_8));
       long last = session.lastClientSequence();
       if (!needsRetry(send(Status.SESSION_CLOSED, last, 0, text, text.capacity()))) {
-        become(State.OPEN); // until SESSION_CLOSE is applied, the client may ask again
+        become(State.CLOSED);
       }
     }
     return count;
@@ -383,7 +375,7 @@ final class SessionEgress extends SendQueue.Sender {
   private Result send(
       Status status, long clientSequence, long sequence, DirectBuffer buffer, int length) {
     assert state != State.ENDED : "nothing is sent on a closed channel";
-    assert status != Status.OK || !state.isOpenedDue() : "SESSION_OPENED precedes the answers";
+    assert status != Status.OK || !isOpenedDue : "SESSION_OPENED precedes the answers";
     isUnflushed |= status == Status.OK;
     return channel.send(status, session.id(), clientSequence, sequence, buffer, 0, length);
   }
@@ -406,6 +398,7 @@ final class SessionEgress extends SendQueue.Sender {
 
   private void forgetUnsent() {
     refused.clear();
+    isOpenedDue = false;
     isUnflushed = false;
     nameReplyDue = null;
     firstUnsent = 0;

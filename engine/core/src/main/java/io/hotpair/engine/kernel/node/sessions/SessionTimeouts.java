@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node.sessions;
 
+import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.node.ring.ClientSequences;
 import io.hotpair.engine.kernel.state.LinkSession;
 import java.util.function.LongConsumer;
@@ -55,7 +56,8 @@ final class SessionTimeouts {
    */
   private void restartIfInProcess(long sessionId) {
     if (LinkSession.isLink(sessionId)
-        || (sessionId < 0 && (isLive.test(sessionId) || !lastReceivedNs.containsKey(sessionId)))) {
+        || (SessionIds.isInProcess(sessionId)
+            && (isLive.test(sessionId) || !lastReceivedNs.containsKey(sessionId)))) {
       restart(sessionId);
     }
   }

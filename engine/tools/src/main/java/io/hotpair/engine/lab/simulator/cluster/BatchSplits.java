@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
+import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
 import io.hotpair.engine.lab.simulator.network.Frame;
 import io.hotpair.engine.lab.simulator.network.FrameEdits;
@@ -83,7 +84,7 @@ final class BatchSplits {
     RecordFlyweight next = new RecordFlyweight().wrap(new UnsafeBuffer(second), 0, second.length);
     return one.kind() == RecordKind.OPERATION
         && next.kind() == RecordKind.OPERATION
-        && one.sessionId() > 0
+        && SessionIds.isRemote(one.sessionId())
         && one.sessionId() == next.sessionId()
         && one.timestampNs() == next.timestampNs();
   }

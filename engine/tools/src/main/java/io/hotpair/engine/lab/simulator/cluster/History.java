@@ -1,6 +1,7 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.state.CloseRecord;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.lab.simulator.base.Mix;
@@ -158,7 +159,7 @@ public final class History {
     }
     SessionHistory session = session(operation.sessionId());
     long clientSequence = operation.clientSequence();
-    boolean isInProcess = operation.sessionId() < 0;
+    boolean isInProcess = SessionIds.isInProcess(operation.sessionId());
     int numberAt = operation.offset() + SimService.NUMBER_OFFSET;
     if (isInProcess && operation.buffer().getLong(numberAt) != clientSequence) {
       throw new Violation(

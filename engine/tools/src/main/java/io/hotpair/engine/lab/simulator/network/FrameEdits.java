@@ -6,6 +6,7 @@ import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.model.Promise;
+import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.protocol.Member;
@@ -244,7 +245,7 @@ public final class FrameEdits {
       batch.load(frame.buffer(), 0, frame.length());
       while (batch.next()) {
         batch.extendToRun(Integer.MAX_VALUE, Integer.MAX_VALUE);
-        for (int i = 0; batch.sessionId() > 0 && i < batch.count() - 1; i++) {
+        for (int i = 0; SessionIds.isRemote(batch.sessionId()) && i < batch.count() - 1; i++) {
           inside.add(batch.sequence() + i);
         }
       }
