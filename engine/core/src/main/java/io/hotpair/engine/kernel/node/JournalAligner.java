@@ -85,6 +85,7 @@ final class JournalAligner {
    * Requests as many records as this node has room for, and returns the last sequence requested.
    */
   private long requestRecords(View view, long from) {
+    assert from > journal.lastSequence() : "only missing records are requested";
     long room = pipeline.roomForCatchUp();
     long to = from + room - 1;
     if (room > 0) {
@@ -127,6 +128,8 @@ final class JournalAligner {
           && (lastShared < protocol.committed() || timeline.mayBeAcknowledged(lastShared))) {
         throw new DivergentHistoryException(lastShared, journal.lastSequence());
       }
+      assert lastShared >= 0 && reply.epoch() == protocol.view().epoch()
+          : "only this epoch's primary causes a truncation";
       pipeline.truncate(lastShared);
     }
   }
@@ -155,6 +158,7 @@ final class JournalAligner {
     Invariants.check(
         snapshot.header().epochs().upTo(journal.lastSequence()).isSameAs(journal.epochs()),
         "an installed snapshot continues the node's own history");
+    assert protocol.isOutside() : "a member installs no snapshot";
     snapshots.install();
   }
 }

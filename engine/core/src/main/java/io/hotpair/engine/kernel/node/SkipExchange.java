@@ -99,6 +99,7 @@ final class SkipExchange {
   }
 
   private boolean adopt(SkipTable primary, PeerMessage.AlignReply reply) {
+    assert protocol.isOutside() : "a member's skips never change";
     SkipRow row = reply.skips();
     List<Skip> abandoned = new ArrayList<>();
     for (Skip skip : journal.skips().differenceFrom(primary).within(journal.epochs()).rows()) {

@@ -116,6 +116,7 @@ final class ViewChange {
 
   /** Makes this standby the primary (P7). */
   private void promote(View view) {
+    assert view.epoch() > protocol.view().epoch() : "a promotion starts an epoch";
     // Keep all that the old primary has sent. The record feed accepts nothing while the journal
     // stage is behind, so that stage runs first.
     pipeline.journalAll();
@@ -178,6 +179,7 @@ final class ViewChange {
   }
 
   private void installView(View view) {
+    assert view.version() > protocol.view().version() : "views only move forward";
     protocol.installView(view);
     switchoverDelay.across(protocol.sites().roundTripNs());
     startEpochIfDue();
@@ -196,6 +198,7 @@ final class ViewChange {
             .publisher()
             .epochStart(
                 protocol.view(), journal.epochs().lastEpoch(), nodeId, protocol.incarnation())) {
+      assert protocol.view().epoch() > journal.epochs().lastEpoch() : "an epoch starts once";
       protocol.onEpochStarted();
       boolean isNewCluster = journal.lastSequence() == journal.epochs().size(); // only EpochStarts
       if (isNewCluster) {

@@ -93,6 +93,7 @@ public final class CopiedOutputs {
 
   /** Keeps the copies so far if they include the first output that the primary has. */
   private void startAt(long first) {
+    assert first >= 1 && first <= target + 1 : "the copies begin within the snapshot's outputs";
     if (first < copies.firstSequence() || first > writer.last() + 1) {
       writer.restartAfter(first - 1);
     }
@@ -138,6 +139,7 @@ public final class CopiedOutputs {
    * @param onOutput runs after each output, and may throw to abort the work.
    */
   public void install(long stepBytes, Runnable onOutput) {
+    assert copies.lastSequence() == target : "only complete copies are installed";
     OutputWriter log = writerOf(own);
     if (continuesOwn()) {
       // Writing an interrupted installation's outputs again would need more room than was checked.

@@ -110,6 +110,7 @@ final class Feed {
     if (output.stream() != streamId || output.number() < next) {
       return true;
     }
+    assert !isStopped() : "a stopped feed sends nothing";
     if (output.isPackable()) {
       if (!pack.add(output)) {
         pack.growTo(channel.datagramPayloadLength());

@@ -112,6 +112,7 @@ public final class LinkHold {
     if (last != null && last.number() != now.number() && isAStepFurther(last)) {
       samples.addLast(last);
     }
+    assert now.number() <= now.position() : "a stream has no more outputs than the log";
     samples.addLast(now);
     return now;
   }
@@ -158,6 +159,8 @@ public final class LinkHold {
       released = samples.removeFirst();
     }
     assert released.position() + 1 >= heldFrom : "only holdEverything lowers a hold";
+    assert released.number() <= number || released.position() + 1 == heldFrom
+        : "only outputs that the target has are released";
     reached = number;
     heldFrom = released.position() + 1;
   }

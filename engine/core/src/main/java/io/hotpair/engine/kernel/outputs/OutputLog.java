@@ -82,6 +82,7 @@ public final class OutputLog {
       }
       dropFrom(position);
     }
+    assert position == writer.last() + 1 : "the output log has no gaps";
     writer.append(output);
     if (writer.isFlushed()) {
       end = position;
@@ -97,6 +98,7 @@ public final class OutputLog {
   void flush() {
     if (!writer.isFlushed()) {
       writer.flush();
+      assert writer.last() >= end : "the log's end rises between restores";
       end = writer.last();
     }
   }
@@ -161,6 +163,7 @@ public final class OutputLog {
   }
 
   private void dropFrom(long position) {
+    assert position > end : "only outputs that the state has not reached are dropped";
     closeFormer();
     if (position <= journal.firstSequence()) {
       writer.restartAfter(position - 1);

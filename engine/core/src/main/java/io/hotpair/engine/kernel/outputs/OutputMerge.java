@@ -255,6 +255,7 @@ public final class OutputMerge {
   }
 
   private void skipTo(long first, long nowNs) {
+    assert first > number + 1 : "a skip passes at least one output";
     long from = number + 1;
     Arrays.fill(earliest, 0);
     Gone decision = taker.decideOnGone(from, first - 1);

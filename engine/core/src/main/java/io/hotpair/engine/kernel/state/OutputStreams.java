@@ -139,6 +139,7 @@ public final class OutputStreams implements Outputs {
   }
 
   private long add(long streamId, int length) {
+    assert streamId >= 0 || isDeclared(streamId) : "an output has an owner or a declared stream";
     long[] row = rowOf(streamId);
     record
         .at(streamId, ++row[NUMBER], ++position)
@@ -149,6 +150,7 @@ public final class OutputStreams implements Outputs {
     row[POSITION] = position;
     row[MARK] = row[NUMBER] % MARK_INTERVAL == 0 ? position : row[MARK];
     store(streamId, row);
+    assert row[NUMBER] <= position : "a stream has no more outputs than the log";
     digest.add(record);
     output.onOutput(record);
     return record.number();

@@ -141,6 +141,9 @@ public final class ReplyCache {
       int length,
       boolean isRefused,
       AnswerBuffers buffers) {
+    assert clientSequence > newest : "answers are cached in order";
+    assert length >= 0 && length <= ReplicatedService.MAX_ANSWER_LENGTH
+        : "a cached answer can be sent";
     Page page = pages[pageOf(clientSequence)];
     if (page == null) {
       page = new Page(slotMask + 1);
@@ -201,6 +204,7 @@ public final class ReplyCache {
       bytes -= page.lengths[slot];
       page.lengths[slot] = 0;
       page.clientSequences[slot] = 0;
+      assert count >= 0 && bytes >= 0 && page.count >= 0 : "an answer is evicted once";
       releaseBuffer(page, slot, buffers);
     }
   }
@@ -243,6 +247,7 @@ public final class ReplyCache {
 
   /** Returns the buffer that holds a cached answer at index 0, until the next call. */
   public DirectBuffer buffer(long clientSequence) {
+    assert contains(clientSequence) : "the slot may hold another answer";
     Page page = pages[pageOf(clientSequence)];
     int slot = slotOf(clientSequence);
     if (page.answers[slot] != null) {

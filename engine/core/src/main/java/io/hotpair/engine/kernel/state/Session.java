@@ -77,6 +77,7 @@ public final class Session {
    * answers and checksums.
    */
   void takeName(String value, long lastApplied, ReplyCache cached, OperationChecksums ofName) {
+    assert !hasLostName() : "a session that has lost its name takes no other";
     name = value;
     checksums = ofName;
     naming = Naming.NAMED;

@@ -101,6 +101,7 @@ final class SessionNames {
   }
 
   private NameReply release(Entry entry) {
+    assert entry.session().naming() == Naming.NAMED : "only the holder releases a name";
     entries.remove(entry.name());
     detach(entry.session(), Naming.RELEASED);
     return NameReply.ended(entry.session());

@@ -57,6 +57,7 @@ public final class TimerTable {
       return false;
     }
     unlist(row);
+    assert pending.key(row) == correlationId : "a timer's row keeps its id";
     pending.remove(row);
     return true;
   }

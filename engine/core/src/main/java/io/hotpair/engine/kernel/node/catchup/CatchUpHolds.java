@@ -82,6 +82,7 @@ final class CatchUpHolds {
   }
 
   private void release(int nodeId) {
+    assert holds[nodeId] != null && active > 0 : "a hold is released once";
     holds[nodeId] = null;
     active--;
   }

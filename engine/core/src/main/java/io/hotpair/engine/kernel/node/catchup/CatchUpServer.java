@@ -71,6 +71,7 @@ final class CatchUpServer {
     }
 
     void consume() {
+      assert isRecordWaiting && next <= end : "only a requested record is sent";
       isRecordWaiting = false;
       next++;
     }
@@ -234,6 +235,7 @@ final class CatchUpServer {
   }
 
   private boolean offer(Follower follower, DirectBuffer buffer, int offset, int length) {
+    assert protocol.isSequencing() : "only the primary serves a catch-up";
     long epoch = protocol.view().epoch();
     return output.catchUp(follower.nodeId, follower.incarnation, epoch, buffer, offset, length);
   }
@@ -279,6 +281,7 @@ final class CatchUpServer {
       follower.cursor.close();
       follower.cursor = null;
       follower.isRecordWaiting = false;
+      assert active > 0 : "each open cursor is counted";
       active--;
     }
     return 0;

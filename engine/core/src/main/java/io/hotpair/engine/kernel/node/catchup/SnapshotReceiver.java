@@ -138,6 +138,7 @@ final class SnapshotReceiver {
   }
 
   private void requestOutputs(long from, long to) {
+    assert from > 0 && from <= to : "a request names at least one output";
     View view = protocol.view();
     output.send(
         new PeerMessage.OutputsRequest(protocol.self(), view.primaryId(), view.epoch(), from, to));

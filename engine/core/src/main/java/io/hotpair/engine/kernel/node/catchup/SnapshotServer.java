@@ -211,6 +211,7 @@ final class SnapshotServer {
       if (!isSent) {
         break;
       }
+      assert transfer.next + length <= snapshot.length() : "a chunk lies within its snapshot";
       transfer.next += length;
       count++;
     }
@@ -219,6 +220,7 @@ final class SnapshotServer {
 
   private int end(Transfer transfer) {
     if (transfer.snapshot != null) {
+      assert active > 0 : "each transfer is counted";
       transfer.snapshot.release();
       transfer.snapshot = null;
       transfer.servedAtNs = 0;

@@ -80,6 +80,7 @@ final class TransferWindow {
   }
 
   private void onArrival(long received, long nowNs) {
+    assert received >= position : "a transfer that goes back is restarted";
     hasAdvanced |= received > position;
     hasArrived = false;
     position = received;

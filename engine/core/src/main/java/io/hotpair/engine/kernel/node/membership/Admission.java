@@ -27,6 +27,8 @@ final class Admission {
   }
 
   void onAdmit(int newcomerId, long newcomerIncarnation, long viewVersion, long recordSequence) {
+    assert newcomerIncarnation > 0 && viewVersion > 0 && recordSequence > 0
+        : "an Admit record names a process and a view";
     admits.add(new Admit(newcomerId, newcomerIncarnation, viewVersion, recordSequence));
   }
 

@@ -31,6 +31,7 @@ final class CommitRule {
    */
   long committed(View view, long held) {
     assert view.incarnationOf(nodeId) != 0 : "only a member computes the commit position";
+    assert held >= 0 : "a position is not negative";
     long committed = held;
     List<Member> members = view.members();
     for (int i = 0; i < members.size(); i++) {

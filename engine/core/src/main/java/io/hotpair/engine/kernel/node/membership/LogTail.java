@@ -48,6 +48,7 @@ public final class LogTail {
 
   /** Moves the tail forward to an accepted record, or back to a truncation point. */
   public void moveTo(long lastEpoch, long lastSequence) {
+    assert lastSequence >= 0 && (lastEpoch > 0 || lastSequence == 0) : "every record has an epoch";
     epoch = lastEpoch;
     sequence = lastSequence;
   }

@@ -274,6 +274,8 @@ public final class ReplicaAdmission {
   }
 
   private Step awaitHold(View view, long held, long nowNs) {
+    assert view.primaryId() == nodeId : "only the primary admits";
+    assert view.incarnationOf(newcomerId) == 0 : "a member is not admitted again";
     long sequence = admission.sequenceOf(newcomerId, newcomerIncarnation, view);
     boolean isSequenced = sequence > 0;
     long newcomerHeld = holds.held(newcomerId, newcomerIncarnation, view.epoch());
@@ -305,6 +307,7 @@ public final class ReplicaAdmission {
   }
 
   private Step ask(long nowNs) {
+    assert state == State.ASKING && newcomerId != NO_NODE : "only an admitted replica is requested";
     deadlineNs = nowNs + settings.askIntervalNs();
     return Step.ASK;
   }

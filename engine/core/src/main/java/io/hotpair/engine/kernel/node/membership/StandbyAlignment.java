@@ -162,6 +162,8 @@ public final class StandbyAlignment {
     long ownEnd = epochs.endOf(ownEpoch);
     boolean isShared = ownEpoch == reply.prefixEpoch();
     long end = isShared ? Math.min(ownEnd, reply.prefixEnd()) : ownEnd;
+    assert end <= epochs.lastSequence() : "the shared prefix lies within this journal";
+    assert ownEpoch <= reply.prefixEpoch() : "each round of an alignment goes back";
     isPrefix = isShared;
     isAlignRequestDue = !isShared;
     startCatchUp();

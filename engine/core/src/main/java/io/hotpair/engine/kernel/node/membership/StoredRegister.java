@@ -89,6 +89,7 @@ public final class StoredRegister {
       StoredView next = withNewcomer(received);
       if (!next.equals(kept)) {
         boolean isNewTimeline = !next.timeline().is(kept.timeline());
+        assert next.view().version() >= kept.view().version() : "the stored view never goes back";
         kept = next;
         store.write(kept, newcomer);
         if (isNewTimeline) {

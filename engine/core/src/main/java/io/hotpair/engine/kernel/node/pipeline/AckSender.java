@@ -78,6 +78,7 @@ final class AckSender {
   void sendNow() {
     long held = journal.lastSequence();
     long epoch = protocol.view().epoch();
+    assert protocol.committed() <= held : "a node commits only what it has appended";
     if (output.ack(epoch, held, protocol.committed())) {
       observer.on(StageObserver.Stage.ACKED, 0, 0, held);
       ackedSequence = held;

@@ -136,6 +136,7 @@ public final class ApplyStage {
   /** Hands the applied slots back to the sequencing thread. */
   public void freeSlots() {
     if (ring.applied().get() != position) {
+      assert position <= ring.committed().get() : "only a committed slot is freed";
       ring.applied().set(position);
     }
   }
@@ -209,6 +210,8 @@ public final class ApplyStage {
       }
       case SNAPSHOT -> {
         logOutputs();
+        assert installing != null && installing.header().sequence() == slot.sequence()
+            : "the marker has its snapshot";
         StateSnapshot next = installing;
         installing = null;
         restoring = next;
@@ -276,6 +279,7 @@ public final class ApplyStage {
 
   /** Sets the snapshot for the next SNAPSHOT slot. Call this before publishing that slot. */
   public void install(StateSnapshot snapshot) {
+    assert installing == null : "one snapshot is installed at a time";
     installing = snapshot;
   }
 
@@ -283,6 +287,7 @@ public final class ApplyStage {
     long sequence = record.sequence();
     RecordPlayer player = slot.possibleRepeat() ? repeat : original;
     Invariants.check(sequence == lastApplied + 1, "records are applied once and in order");
+    assert restoring == null : "nothing is applied during a restore";
     Baseline expected = baseline;
     if (sequence > expected.sequence()) {
       player.apply(state);

@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.node.pipeline;
 
 import io.hotpair.engine.kernel.model.Invariants;
+import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
@@ -47,6 +48,7 @@ final class CommitStage {
       }
       position = slot.lastPosition();
     }
+    assert position <= ring.journaled().get() : "only a journaled slot commits";
     if (position != first) {
       ring.report(observer, StageObserver.Stage.COMMITTED, first, position);
       ring.sampler().onCommitted(first, position);
@@ -75,6 +77,9 @@ final class CommitStage {
               + " would remove committed records up to "
               + protocol.committed());
     }
+    assert lastSequence <= journal.lastSequence() : "a truncation does not extend the journal";
+    assert ring.journaled().get() == ring.lastPublished()
+        : "no slot awaits the journal during a truncation";
     journal.cut(lastSequence);
     long firstMoved = discardAfter(protocol.committed(), lastSequence);
     protocol.onJournalTruncated(lastSequence);
@@ -109,6 +114,7 @@ final class CommitStage {
         sequenced.onTruncated(slot);
         slot.state(first <= lastKept ? SlotState.MOVED : SlotState.DROPPED);
       } else {
+        assert SessionIds.isRemote(slot.sessionId()) : "only a remote client has runs";
         // Only remote clients have runs, and they need no notice: they send their operations again.
         slot.keepOnly((int) (first - slot.sequence()));
         sequenced.sessions().onUndoneFrom(slot.sessionId(), slot.clientSequence() + slot.count());

@@ -108,6 +108,7 @@ final class JournalStage {
     if (durability.isForceDue(protocol.view(), protocol.role() == NodeRole.PRIMARY)) {
       journal.force();
     }
+    assert batch.isEmpty() : "a slot counts as journaled only after its batch is appended";
     long first = ring.journaled().get();
     ring.report(observer, StageObserver.Stage.JOURNALED, first, position);
     ring.sampler().onJournaled(first, position);
@@ -120,6 +121,8 @@ final class JournalStage {
       case UNSEQUENCED -> sequence(slot);
       case SEQUENCED -> store(slot);
       case REPLAYED -> {
+        assert slot.lastSequence() <= journal.lastSequence()
+            : "a replayed record is in the journal";
         slot.state(SlotState.JOURNALED);
         onJournaled(slot);
       }
@@ -190,6 +193,11 @@ final class JournalStage {
 
   private void store(RingSlot slot) {
     assert slot.sequence() > protocol.committed() : "a committed record is never written again";
+    assert slot.sequence() == journal.lastSequence() + batch.count() + 1
+        : "the journal has no gaps";
+    assert slot.epoch() >= journal.epochs().lastEpoch() : "epochs never fall within a journal";
+    assert slot.epoch() <= protocol.view().epoch() : "no record is ahead of the view";
+    assert slot.count() == 1 || slot.kind() == RecordKind.OPERATION : "only operations form runs";
     ring.sampler().onAppending(position, slot.lastPosition());
     // A catch-up can bring runs of older rules. The journal then stores their records one by one.
     if (slot.count() == 1 && !sequenced.rules().isBatched(slot)) {

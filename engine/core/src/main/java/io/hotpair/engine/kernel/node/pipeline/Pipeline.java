@@ -179,6 +179,7 @@ public final class Pipeline {
       return 0;
     }
     if (protocol.mayOverlapFsyncs()) {
+      assert protocol.view().members().size() > 1 : "fsyncs overlap only with another member's";
       replicateStage.pollAll();
       output.flushAll();
       long fromNs = budget.clock().nanoTime();
@@ -217,6 +218,7 @@ public final class Pipeline {
     assert protocol.isFollowing() : "a primary never truncates";
     assert lastKept < formerLast : "a truncation removes records";
     replay.onJournalTruncated(lastKept, commitStage.cut(lastKept));
+    assert journal.lastSequence() == lastKept : "the journal ends at the truncation";
     acks.onJournalTruncated();
     events.onJournalTruncated(lastKept, formerLast);
   }
@@ -244,12 +246,15 @@ public final class Pipeline {
       return false;
     }
     long sequence = snapshot.header().sequence();
+    assert protocol.isOutside() : "a snapshot never replaces a member's state";
+    assert sequence > journal.lastSequence() : "a snapshot replaces only a journal that it exceeds";
     prepare.run();
     commitStage.drop();
     journal.resetTo(snapshot.header().epochs());
     protocol.onReset(sequence);
     continueAfter(snapshot);
     applyStage.install(snapshot);
+    assert journal.lastSequence() == sequence : "the journal continues after the snapshot";
     installedSequence = sequence;
     publisher.snapshot(sequence);
     acks.onJournalTruncated();

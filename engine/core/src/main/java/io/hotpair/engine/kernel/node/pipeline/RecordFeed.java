@@ -119,6 +119,8 @@ final class RecordFeed {
 
   /** Returns false if the ring is full. */
   private boolean take(RecordFields next) {
+    assert !protocol.isSequencing() : "a primary takes no other node's records";
+    assert next.sequence() > protocol.committed() : "a committed record is not taken again";
     if (!publisher.record(next, false)) {
       return false;
     }

@@ -88,6 +88,7 @@ final class ReplicateStage {
       int count = (int) (slot.lastPosition() - position);
       if (isToBeSent(slot)) {
         assert protocol.isSequencing() : "only the primary replicates";
+        assert slot.sequence() > 0 : "only a sequenced record is sent";
         BatchWriter batch = batchFrom(slot, journaled);
         count = batch.isEmpty() ? count : batch.count();
         if (batch.isEmpty() ? send(slot) : output.record(batch.seal(), 0, batch.length())) {

@@ -156,6 +156,7 @@ public final class ClientSequences {
 
   /** Reverts a session's operations from a client sequence on. */
   public void onUndoneFrom(long sessionId, long clientSequence) {
+    assert clientSequence > 0 : "operations are numbered from 1";
     if (lastOf.get(sessionId) >= clientSequence) {
       lastOf.put(sessionId, clientSequence - 1);
     }

@@ -62,6 +62,8 @@ public final class LinkPosition {
       Former former = undo.removeLast();
       jumpTo(former.number(), former.epoch(), former.clusterId());
     } else if (slot.kind() == RecordKind.OPERATION) {
+      assert number == RecordNumbers.linkPosition(slot)
+          : "a link's records are taken back from last to first";
       jumpTo(number - 1, epoch, clusterId);
     }
   }

@@ -217,6 +217,9 @@ public final class OperationRing {
    * @param length the number of bytes of the payload or run.
    */
   RingSlot prepare(long last, int count, int length) {
+    assert count > 0 && last - slots.length <= applied.get()
+        : "a slot is reused only after it is applied";
+    assert last - slots.length <= replicated.get() : "a slot is reused only after it is sent";
     RingSlot slot = slots[indexOf(last)];
     for (int distance = 0; distance < count; distance++) {
       toLast[indexOf(last - distance)] = (char) distance;

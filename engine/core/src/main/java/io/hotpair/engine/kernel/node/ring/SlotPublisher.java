@@ -77,6 +77,7 @@ public final class SlotPublisher {
       count++;
     }
     long last = ring.tryClaim(count);
+    assert last != OperationRing.FULL : "the run was limited to the free slots";
     RingSlot slot = ring.prepare(last, count, length);
     slot.unsequenced(
         RecordKind.OPERATION, offers.sessionId(), offers.clientSequence(), offers.length());
@@ -210,6 +211,8 @@ public final class SlotPublisher {
    * version.
    */
   public boolean epochStart(View view, long previousEpoch, int nodeId, long incarnation) {
+    assert view.epoch() > previousEpoch && view.primaryId() == nodeId
+        : "a primary starts a higher epoch";
     long position = ring.tryClaim();
     if (position == OperationRing.FULL) {
       return false;
@@ -230,6 +233,8 @@ public final class SlotPublisher {
 
   /** Publishes an Admit record, or its cancellation, for sequencing. */
   public boolean admit(RecordKind kind, long version, Member newcomer) {
+    assert kind == RecordKind.ADMIT || kind == RecordKind.CANCEL_ADMIT
+        : "only these name a newcomer";
     long position = ring.tryClaim();
     if (position == OperationRing.FULL) {
       return false;
@@ -253,6 +258,8 @@ public final class SlotPublisher {
     if (position == OperationRing.FULL) {
       return false;
     }
+    assert next.hotpair() >= former.hotpair() && next.service() >= former.service()
+        : "rules versions never fall";
     int length = RulesEncoder.BLOCK_LENGTH + serviceName.length;
     RingSlot slot = claimed(position, RecordKind.RULES, 0, window, length);
     slot.buffer().putBytes(RecordLayout.PAYLOAD_OFFSET + RulesEncoder.BLOCK_LENGTH, serviceName);

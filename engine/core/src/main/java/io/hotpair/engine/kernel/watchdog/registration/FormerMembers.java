@@ -21,6 +21,7 @@ public final class FormerMembers {
    * {@code next}.
    */
   public static List<Member> after(View view, List<Member> former, View next) {
+    assert next.version() > view.version() : "the next view is newer";
     Map<Integer, Member> left = new TreeMap<>();
     former.forEach(member -> keepLatest(left, member));
     view.members().forEach(member -> keepLatest(left, member));

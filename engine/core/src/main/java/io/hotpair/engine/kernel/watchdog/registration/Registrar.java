@@ -210,6 +210,8 @@ public final class Registrar {
     for (NodeWatch node : nodes.all()) {
       highest = Math.max(highest, node.report().incarnation());
     }
+    assert highest >= view.incarnationOf(request.nodeId())
+        : "a new process outranks the member that it follows";
     long incarnation = highest + 1;
     List<ProcessRegistration> registrations =
         registrationsWith(

@@ -148,6 +148,8 @@ public final class WireRule {
   }
 
   private void rise(long nowNs) {
+    assert awaited.next() == version() + 1 && awaited.older() == 0
+        : "the version rises by one, and excludes no running process";
     register.keep(register.metadata().withWire(awaited.next()));
     update(nowNs);
     report(nowNs);

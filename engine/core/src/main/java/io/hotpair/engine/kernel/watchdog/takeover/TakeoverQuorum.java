@@ -192,6 +192,7 @@ public final class TakeoverQuorum {
 
   /** Returns the content to write to the register for a new ballot (W4). */
   public RegisterContent content(long ballot, View view, List<Member> former, long nowNs) {
+    assert ballot > 0 : "a takeover has a ballot";
     StoredView stored = highestView();
     boolean isBehind = stored.isAfter(register.kept(register.read()));
     List<ProcessRegistration> registrations =

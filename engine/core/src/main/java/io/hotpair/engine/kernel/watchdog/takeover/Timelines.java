@@ -99,6 +99,7 @@ public final class Timelines {
 
   /** Returns a new timeline that replaces all known ones, for a forced promotion. */
   public Timeline afterAll(long firstEpoch) {
+    assert firstEpoch > current.id() : "a timeline starts after its ancestors";
     return Timeline.after(firstEpoch, Stream.concat(Stream.of(current), others.stream()).toList());
   }
 

@@ -79,6 +79,7 @@ public final class ColdStart {
   }
 
   private Verdict startFromMostAdvanced(View view, List<Member> needed, long nowNs) {
+    assert needed.containsAll(view.members()) : "a cold start compares every member's journal";
     List<Member> late =
         needed.stream().filter(each -> nodeOf(each).report().version() != view.version()).toList();
     if (!late.isEmpty()) {
@@ -106,6 +107,7 @@ public final class ColdStart {
   }
 
   private Verdict start(View view, NodeWatch node) {
+    assert node.isHeard() : "only a node that has reported can start";
     Member primary = new Member(node.nodeId(), node.report().incarnation());
     return NextView.coldStart(view, epoch.after(view), primary, !hasAllCommitted(view, node));
   }

@@ -79,6 +79,8 @@ public final class FailoverRule {
     if (mostAdvanced == null) {
       return new Verdict.Pending(kept);
     }
+    assert droppedId != View.NO_PRIMARY && !kept.isEmpty()
+        : "a failover drops one member and keeps another";
     for (Member member : kept) {
       if (member.nodeId() == view.primaryId()) {
         return NextView.dropped(view, kept, droppedId);

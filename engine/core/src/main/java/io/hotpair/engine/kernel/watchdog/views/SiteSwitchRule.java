@@ -110,6 +110,7 @@ public final class SiteSwitchRule {
               : best;
     }
     if (best != null && !hasPrimary) {
+      assert state.isUnderWay() : "only a switch moves the primary to another site";
       return NextView.moved(view, best.nodeId());
     }
     return hasOthers || state.isUnderWay()
