@@ -142,8 +142,13 @@ final class SmallerCommands {
   /** Returns the command with a minimal load. */
   static String small(String text) {
     if (text.startsWith("./hotpair journal audit ")) {
-      // The drill's journal has no such trader, which the audit must report with this exit code.
-      return "(" + text + "); [ $? = 3 ]";
+      // Alice trades on the example exchange. The audit exits with 0 only if her trail is complete.
+      String service = " --service io.hotpair.engine.exchange.ExchangeService";
+      return "./hotpair drill --count 2000 --rate 1000 --kill none --dir traded"
+          + service
+          + " && "
+          + text.replace(JOURNALS, "traded").replaceFirst(" --until '[^']*'", "")
+          + service;
     }
     for (Map.Entry<String, String> load : LOADS.entrySet()) {
       if (Pattern.compile("hotpair " + load.getKey() + "\\b").matcher(text).find()) {

@@ -13,7 +13,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Bounds what one order costs. Lower a bound when you remove work, and explain a higher one. */
+/**
+ * Bounds what one order costs. Lower a bound when you remove work, and explain a higher one. The
+ * clock is stepped, so calls that only elapsed time makes due, such as a poll of the control
+ * streams, fall outside the median order. {@code bench meter} uses the real clock.
+ */
 class OrderCostTest {
   @TempDir private Path directory;
 

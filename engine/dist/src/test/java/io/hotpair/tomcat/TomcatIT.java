@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.catalina.startup.Tomcat;
 import org.junit.jupiter.api.AfterEach;
@@ -32,6 +33,10 @@ import org.junit.jupiter.api.io.TempDir;
  * Deploys, undeploys and redeploys an embedded node and clients in Tomcat, each with its own jars.
  */
 class TomcatIT {
+  /** The thread-local variables that in-process.md names. */
+  private static final Pattern LIBRARYS_VARIABLE =
+      Pattern.compile("(key|value) of type \\[(com\\.sun\\.jna|net\\.openhft\\.chronicle)\\.");
+
   private static final Path TARGET = HOME.resolve("engine/dist/target");
 
   @TempDir private Path directory;
@@ -148,7 +153,8 @@ class TomcatIT {
     assertEquals(
         List.of(),
         Files.readAllLines(directory.resolve("server.log")).stream()
-            .filter(line -> line.contains("started a thread") && !line.contains("JNA Cleaner"))
+            .filter(line -> line.contains("memory leak") && !line.contains("JNA Cleaner"))
+            .filter(line -> !LIBRARYS_VARIABLE.matcher(line).find())
             .toList());
     server.getOutputStream().close();
     assertEquals(0, server.waitFor());

@@ -219,10 +219,8 @@ class SharedStreamsPairTest {
     await(
         "the standby sends answers and outputs",
         () -> streamsOf(standby, "publications").size() == 4 + 2);
-    Set<Path> sent = streamsOf(standby, "publications");
-    Set<Path> received = streamsOf(standby, "images");
+    int received = streamsOf(standby, "images").size();
 
-    // The driver must be polled throughout. After half a second, the nodes would drop its stream.
     List<Trader> traders = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
       traders.add(new Trader(null));
@@ -238,8 +236,13 @@ class SharedStreamsPairTest {
     await("all are answered", () -> traders.stream().allMatch(trader -> trader.answers == 2));
     await("all have the later outputs", () -> outputs[0] == 101 * 201);
 
-    assertEquals(sent, streamsOf(standby, "publications"));
-    assertTrue(received.containsAll(streamsOf(standby, "images")));
+    // After a stall of this thread, the node replaces the driver's streams, and the old ones
+    // linger.
+    await(
+        "the number of streams has not grown",
+        () ->
+            streamsOf(standby, "publications").size() == 4 + 2
+                && streamsOf(standby, "images").size() <= received);
   }
 
   @ParameterizedTest

@@ -7,8 +7,11 @@ import io.hotpair.testing.Program;
 import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class JavaCommandTest {
   /** Aeron's media driver runs several such loops in each of a node's duty cycles. */
@@ -20,12 +23,28 @@ class JavaCommandTest {
     assertEquals("0", said.strip(), "bytes a loop");
   }
 
+  /** The script chooses a node's maximum heap by the host's memory. */
   @Test
-  void shouldStartNodesAsTheScriptDoes() throws IOException {
-    String script = Files.readString(TestFiles.HOME.resolve("hotpair"));
-    for (String option : JavaCommand.OF_NODES) {
-      String inScript = option.replaceFirst("-Xms(\\d+)m", "initial_mib=$1 ");
-      assertTrue(option.startsWith("-Xmx") || script.contains(inScript), option);
-    }
+  void shouldStartNodesAsTheScriptDoes(@TempDir Path home) throws IOException {
+    Files.copy(TestFiles.HOME.resolve("hotpair"), home.resolve("hotpair"));
+    Files.createFile(home.resolve("java-options"));
+    Files.createFile(Files.createDirectory(home.resolve("lib")).resolve("hotpair-tools-1.jar"));
+    Files.writeString(home.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
+    Path java = Files.createDirectory(home.resolve("bin")).resolve("java");
+    assertTrue(
+        Files.writeString(java, "#!/bin/sh\nprintf '%s\\n' \"$@\"\n").toFile().setExecutable(true));
+
+    String passed =
+        Program.of("bash", home.resolve("hotpair"), "node").env("JAVA_HOME", home).expect(0);
+
+    assertEquals(comparable(JavaCommand.OF_NODES.stream()), comparable(passed.lines()));
+  }
+
+  private static List<String> comparable(Stream<String> options) {
+    return options
+        .filter(option -> option.startsWith("-X"))
+        .map(option -> option.replaceFirst("^-Xmx[0-9]+[mg]$", "-Xmx"))
+        .sorted()
+        .toList();
   }
 }

@@ -60,6 +60,8 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
    */
   private static final long SMALL_INBOX_NS_PER_OUTPUT = 2_000_000;
 
+  private static final long MAX_INBOX_DELAY_NS = 10_000_000_000L;
+
   private static final double SLOW_READER = 0.02;
   private static final long MS = 1_000_000;
   static final ClientTimings TIMINGS =
@@ -415,7 +417,9 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
 
   /** Returns how long this process's own inboxes may delay the visitors that it has received. */
   public long inboxDelayNs() {
-    return areInboxesSmall ? visitors.wantedOutputs() * SMALL_INBOX_NS_PER_OUTPUT : 0;
+    return areInboxesSmall
+        ? Math.min(MAX_INBOX_DELAY_NS, visitors.wantedOutputs() * SMALL_INBOX_NS_PER_OUTPUT)
+        : 0;
   }
 
   /**

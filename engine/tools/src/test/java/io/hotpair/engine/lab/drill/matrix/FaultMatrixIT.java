@@ -1,20 +1,25 @@
 package io.hotpair.engine.lab.drill.matrix;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.hotpair.engine.cli.CommandRun;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.text.JsonReader;
 import io.hotpair.engine.lab.drill.Fault;
 import io.hotpair.engine.lab.harness.network.NetworkLab;
+import io.hotpair.engine.process.EventTail;
+import io.hotpair.engine.process.LoggedEvent;
 import io.hotpair.engine.process.ServiceKind;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,6 +102,31 @@ class FaultMatrixIT {
     for (Object ofNode : cells.subList(1, cells.size())) {
       List<?> removals = (List<?>) ((Map<?, ?>) ofNode).get("removals");
       assertTrue((long) removals.get(0) > 0, out);
+    }
+  }
+
+  /** The client's gap depends on the machine, but the watchdog's own timeout does not. */
+  @Test
+  void shouldDetectAHungPrimaryWithinTheLongestTimeout() throws IOException {
+    Path drilled = directory.resolve("drill");
+    CommandRun run =
+        CommandRun.of(
+            List.of("drill", "--service", "kv", "--fault", "stop:primary", "--repeat", "1"),
+            "--fault-for=" + FAULT_MS,
+            "--rate=" + RATE,
+            "--count=10000",
+            "--dir=" + drilled,
+            "--set=hotpair.warm.up=off");
+    assertEquals(0, run.exitCode(), run::toString);
+
+    List<LoggedEvent> events = new ArrayList<>();
+    new EventTail(drilled.resolve("watchdog/watchdog-events.jsonl")).poll(events);
+    List<LoggedEvent> suspicions = events.stream().filter(event -> event.is("suspected")).toList();
+    assertFalse(suspicions.isEmpty(), run::toString);
+    long limitNs = 2 * settings.getDuration(Setting.PATIENCE_CEILING_US).toNanos();
+    for (LoggedEvent suspicion : suspicions) {
+      assertTrue(suspicion.number("patienceNs") <= limitNs, suspicion::toString);
+      assertTrue(suspicion.number("silentNs") <= limitNs + 500_000_000, suspicion::toString);
     }
   }
 
