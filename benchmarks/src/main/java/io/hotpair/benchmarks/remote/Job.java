@@ -2,7 +2,7 @@ package io.hotpair.benchmarks.remote;
 
 import io.hotpair.benchmarks.system.AeronClusterTuning;
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.hotpair.benchmarks.remote;
 
 import io.hotpair.engine.process.CommandException;
-import io.hotpair.engine.process.ServiceJars;
+import io.hotpair.engine.process.loading.ServiceJars;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

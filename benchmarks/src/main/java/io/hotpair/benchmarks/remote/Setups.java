@@ -11,7 +11,7 @@ import io.hotpair.benchmarks.system.Workload;
 import io.hotpair.engine.config.DurabilityMode;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import io.hotpair.transport.channel.DriverSettings;
 import java.security.SecureRandom;
 import java.util.Comparator;

@@ -4,7 +4,7 @@ import io.hotpair.benchmarks.system.Hosts;
 import io.hotpair.engine.lab.harness.ChildProcess;
 import io.hotpair.engine.lab.harness.Signals;
 import io.hotpair.engine.process.CommandException;
-import io.hotpair.engine.process.EventTail;
+import io.hotpair.engine.process.eventlog.EventTail;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

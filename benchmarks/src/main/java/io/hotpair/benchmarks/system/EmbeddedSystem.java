@@ -4,7 +4,7 @@ import com.sun.management.ThreadMXBean;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.lab.harness.Site;
 import io.hotpair.engine.lab.harness.load.LoadTarget;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.replica.ReplicaContext;

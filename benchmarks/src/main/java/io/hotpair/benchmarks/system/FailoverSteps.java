@@ -1,6 +1,6 @@
 package io.hotpair.benchmarks.system;
 
-import io.hotpair.engine.process.LoggedEvent;
+import io.hotpair.engine.process.eventlog.LoggedEvent;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongUnaryOperator;

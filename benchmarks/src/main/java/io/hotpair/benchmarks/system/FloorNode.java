@@ -4,7 +4,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.PinnedAgent;
-import io.hotpair.engine.process.Lifetime;
+import io.hotpair.engine.process.server.Lifetime;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import io.hotpair.transport.frame.ClusterId;

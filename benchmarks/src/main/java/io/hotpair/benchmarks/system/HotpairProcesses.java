@@ -8,7 +8,7 @@ import io.hotpair.engine.lab.harness.ProcessFleet;
 import io.hotpair.engine.lab.harness.Site;
 import io.hotpair.engine.lab.harness.load.LoadTarget;
 import io.hotpair.engine.lab.harness.network.LinkState;
-import io.hotpair.engine.process.LoggedEvent;
+import io.hotpair.engine.process.eventlog.LoggedEvent;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;

@@ -2,7 +2,7 @@ package io.hotpair.benchmarks.system;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.lab.harness.Site;
-import io.hotpair.engine.process.ProcessLog;
+import io.hotpair.engine.process.server.ProcessLog;
 import java.io.IOException;
 import java.nio.file.Path;
 

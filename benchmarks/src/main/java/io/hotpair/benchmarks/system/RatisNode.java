@@ -1,7 +1,7 @@
 package io.hotpair.benchmarks.system;
 
-import io.hotpair.engine.process.Lifetime;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
+import io.hotpair.engine.process.server.Lifetime;
 import io.hotpair.engine.service.ReplicatedService;
 import java.io.IOException;
 import java.nio.file.Path;

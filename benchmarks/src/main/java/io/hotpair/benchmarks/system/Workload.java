@@ -3,7 +3,7 @@ package io.hotpair.benchmarks.system;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.kv.KeyValueCommands;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 

@@ -2,9 +2,9 @@ package io.hotpair.benchmarks.trace;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.process.Lifetime;
-import io.hotpair.engine.process.ProcessLog;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
+import io.hotpair.engine.process.server.Lifetime;
+import io.hotpair.engine.process.server.ProcessLog;
 import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.replica.ReplicaContext;
 import java.io.IOException;

@@ -14,7 +14,7 @@ import io.hotpair.engine.internal.storage.StoredViewFile;
 import io.hotpair.engine.internal.text.Build;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.engine.kernel.state.ReplicatedState;
-import io.hotpair.engine.process.ProcessLog;
+import io.hotpair.engine.process.server.ProcessLog;
 import io.hotpair.testing.Program;
 import io.hotpair.testing.TestFiles;
 import java.io.IOException;

@@ -16,7 +16,7 @@ import io.hotpair.engine.kernel.state.ServiceBuffer;
 import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.orderbook.OrderBookSettings;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.record.OutputRecord;
 import java.io.ByteArrayOutputStream;

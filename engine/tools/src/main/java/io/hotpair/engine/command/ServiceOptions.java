@@ -2,7 +2,7 @@ package io.hotpair.engine.command;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -1,5 +1,5 @@
 /**
- * Support code that server processes share: service loading, process lifetime, the event log, and
- * free ports for temporary clusters. This package must not depend on command-line options.
+ * What every command needs: its failure, free ports, and waiting for other processes. This package
+ * and those below it must not depend on command-line options.
  */
 package io.hotpair.engine.process;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.lab.harness.JavaCommand;
-import io.hotpair.engine.process.EndSignals;
 import io.hotpair.engine.process.FreePorts;
 import io.hotpair.engine.process.Polling;
+import io.hotpair.engine.process.server.EndSignals;
 import io.hotpair.testing.Program;
 import java.io.IOException;
 import java.time.Duration;

@@ -12,7 +12,7 @@ import io.hotpair.engine.internal.status.ProcessFile;
 import io.hotpair.engine.internal.text.JsonReader;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
-import io.hotpair.engine.process.ProcessLog;
+import io.hotpair.engine.process.server.ProcessLog;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.testing.Await;

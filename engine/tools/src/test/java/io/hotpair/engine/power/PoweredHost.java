@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotpair.engine.cli.CommandRun;
-import io.hotpair.engine.process.EventTail;
-import io.hotpair.engine.process.LoggedEvent;
+import io.hotpair.engine.process.eventlog.EventTail;
+import io.hotpair.engine.process.eventlog.LoggedEvent;
 import io.hotpair.testing.Program;
 import io.hotpair.testing.TestFiles;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.hotpair.engine.lab.check;
 
 import io.hotpair.engine.internal.text.ServiceCodec;
-import io.hotpair.engine.process.Effects;
-import io.hotpair.engine.process.ServiceRun;
+import io.hotpair.engine.process.standalone.Effects;
+import io.hotpair.engine.process.standalone.ServiceRun;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.file.Path;

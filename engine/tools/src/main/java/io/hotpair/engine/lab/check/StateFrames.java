@@ -1,6 +1,6 @@
 package io.hotpair.engine.lab.check;
 
-import io.hotpair.engine.process.FrameWriter;
+import io.hotpair.engine.process.loading.FrameWriter;
 import io.hotpair.engine.service.SnapshotOutput;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;

@@ -8,13 +8,13 @@ import java.io.IOException;
  * The result of one call to the service.
  *
  * @param event the reason for the call, such as {@link
- *     io.hotpair.engine.process.ServiceRun#OPERATION}
+ *     io.hotpair.engine.process.standalone.ServiceRun#OPERATION}
  * @param number the number of this operation, or of the previous operation if the call has another
  *     reason
  * @param failure the exception as text, or an empty string if the service did not throw
  * @param mistake the first misuse of a buffer that a replica would survive, or an empty string
  * @param answer the answer to an operation, or the fingerprint of a snapshot
- * @param outputs the outputs, in the format of {@link io.hotpair.engine.process.Effects}
+ * @param outputs the outputs, in the format of {@link io.hotpair.engine.process.standalone.Effects}
  */
 record Step(
     String event,

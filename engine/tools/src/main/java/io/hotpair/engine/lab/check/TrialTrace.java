@@ -1,11 +1,11 @@
 package io.hotpair.engine.lab.check;
 
 import io.hotpair.engine.internal.snapshot.ServiceInstances;
-import io.hotpair.engine.process.CallbackCoverage;
-import io.hotpair.engine.process.Effects;
-import io.hotpair.engine.process.ServiceKind;
-import io.hotpair.engine.process.ServiceRun;
-import io.hotpair.engine.process.StateWatch;
+import io.hotpair.engine.process.loading.ServiceKind;
+import io.hotpair.engine.process.standalone.CallbackCoverage;
+import io.hotpair.engine.process.standalone.Effects;
+import io.hotpair.engine.process.standalone.ServiceRun;
+import io.hotpair.engine.process.standalone.StateWatch;
 import io.hotpair.engine.service.ReplicatedService;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

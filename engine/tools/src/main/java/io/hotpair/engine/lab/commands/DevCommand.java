@@ -10,7 +10,7 @@ import io.hotpair.engine.lab.dev.DevCluster;
 import io.hotpair.engine.lab.dev.DevDirectory;
 import io.hotpair.engine.operator.console.ConsoleServer;
 import io.hotpair.engine.process.CommandException;
-import io.hotpair.engine.process.EndSignals;
+import io.hotpair.engine.process.server.EndSignals;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;

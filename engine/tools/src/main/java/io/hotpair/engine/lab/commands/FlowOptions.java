@@ -2,7 +2,7 @@ package io.hotpair.engine.lab.commands;
 
 import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.process.CommandException;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;

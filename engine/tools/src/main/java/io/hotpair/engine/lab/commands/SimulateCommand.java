@@ -17,7 +17,7 @@ import io.hotpair.engine.lab.simulator.plan.RunKind;
 import io.hotpair.engine.lab.simulator.plan.SimulationOptions;
 import io.hotpair.engine.lab.simulator.service.UserOperations;
 import io.hotpair.engine.lab.simulator.service.UserService;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;

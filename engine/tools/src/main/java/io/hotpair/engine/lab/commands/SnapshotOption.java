@@ -7,7 +7,7 @@ import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.process.CommandException;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import io.hotpair.engine.service.ReplicatedService;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,7 +1,7 @@
 package io.hotpair.engine.lab.commands;
 
 import io.hotpair.engine.lab.check.Trial;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;

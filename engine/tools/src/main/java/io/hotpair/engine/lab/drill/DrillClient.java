@@ -13,7 +13,7 @@ import io.hotpair.engine.lab.harness.load.LoadObserver;
 import io.hotpair.engine.lab.harness.load.LoadPlan;
 import io.hotpair.engine.lab.harness.load.LoadResult;
 import io.hotpair.engine.lab.harness.load.LoadRunner;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import java.util.List;
 import java.util.function.Function;
 import org.agrona.DirectBuffer;

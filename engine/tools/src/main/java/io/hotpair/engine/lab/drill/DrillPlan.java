@@ -9,7 +9,7 @@ import io.hotpair.engine.lab.harness.SystemLayout;
 import io.hotpair.engine.lab.harness.Testbed;
 import io.hotpair.engine.lab.harness.network.NetworkLab;
 import io.hotpair.engine.process.CommandException;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import io.hotpair.engine.service.Sender;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.hotpair.engine.lab.drill;
 
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.lab.harness.PairObserver;
-import io.hotpair.engine.process.LoggedEvent;
 import io.hotpair.engine.process.SnapshotRequest;
+import io.hotpair.engine.process.eventlog.LoggedEvent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.hotpair.engine.lab.harness.PairObserver;
 import io.hotpair.engine.lab.harness.PairSite;
 import io.hotpair.engine.lab.harness.Site;
 import io.hotpair.engine.lab.harness.load.LoadRunner;
-import io.hotpair.engine.process.LoggedEvent;
+import io.hotpair.engine.process.eventlog.LoggedEvent;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -7,7 +7,7 @@ import io.hotpair.engine.lab.harness.ProcessFleet;
 import io.hotpair.engine.lab.harness.RunDirectory;
 import io.hotpair.engine.lab.harness.Site;
 import io.hotpair.engine.operator.inspect.StreamNames;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

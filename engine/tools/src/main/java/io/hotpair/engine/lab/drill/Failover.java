@@ -1,6 +1,6 @@
 package io.hotpair.engine.lab.drill;
 
-import io.hotpair.engine.process.LoggedEvent;
+import io.hotpair.engine.process.eventlog.LoggedEvent;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -22,7 +22,7 @@ import io.hotpair.engine.lab.harness.runqueue.RunQueueLatency;
 import io.hotpair.engine.operator.inspect.JournalVerification;
 import io.hotpair.engine.operator.inspect.StreamNames;
 import io.hotpair.engine.process.CommandException;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.directory.JournalReader;

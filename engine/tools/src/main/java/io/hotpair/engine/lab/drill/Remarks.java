@@ -1,7 +1,7 @@
 package io.hotpair.engine.lab.drill;
 
 import io.hotpair.engine.lab.harness.load.QueryCounts;
-import io.hotpair.engine.process.CallbackCoverage;
+import io.hotpair.engine.process.standalone.CallbackCoverage;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

@@ -4,7 +4,7 @@ import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.kernel.model.ViewNumbers;
 import io.hotpair.engine.lab.harness.PairObserver;
 import io.hotpair.engine.lab.harness.PairSite;
-import io.hotpair.engine.process.LoggedEvent;
+import io.hotpair.engine.process.eventlog.LoggedEvent;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.TopologySettings;
 import io.hotpair.engine.lab.harness.SystemLayout;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.hotpair.engine.lab.harness.PairSite;
 import io.hotpair.engine.lab.harness.load.Latencies;
 import io.hotpair.engine.lab.harness.load.LoadResult;
 import io.hotpair.engine.lab.harness.runqueue.RunQueueLatency;
-import io.hotpair.engine.process.StateWatch;
+import io.hotpair.engine.process.standalone.StateWatch;
 import io.hotpair.engine.report.Json;
 import java.util.ArrayList;
 import java.util.List;

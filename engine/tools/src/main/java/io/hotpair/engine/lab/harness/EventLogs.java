@@ -1,8 +1,8 @@
 package io.hotpair.engine.lab.harness;
 
 import io.hotpair.engine.process.CommandException;
-import io.hotpair.engine.process.EventTail;
-import io.hotpair.engine.process.LoggedEvent;
+import io.hotpair.engine.process.eventlog.EventTail;
+import io.hotpair.engine.process.eventlog.LoggedEvent;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.hotpair.engine.lab.harness;
 
-import io.hotpair.engine.process.LoggedEvent;
+import io.hotpair.engine.process.eventlog.LoggedEvent;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.internal.host.TopologySettings;
-import io.hotpair.engine.process.ProcessLog;
+import io.hotpair.engine.process.server.ProcessLog;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

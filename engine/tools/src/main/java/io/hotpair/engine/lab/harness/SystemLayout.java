@@ -3,7 +3,7 @@ package io.hotpair.engine.lab.harness;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.internal.text.TextEncoding;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;

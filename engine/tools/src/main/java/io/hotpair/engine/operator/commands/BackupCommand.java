@@ -13,7 +13,7 @@ import io.hotpair.engine.command.SettingsOptions;
 import io.hotpair.engine.command.Subcommand;
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.operator.inspect.Sizes;
-import io.hotpair.engine.process.Lifetime;
+import io.hotpair.engine.process.server.Lifetime;
 import io.hotpair.engine.report.Json;
 import java.io.PrintWriter;
 import java.nio.file.Path;

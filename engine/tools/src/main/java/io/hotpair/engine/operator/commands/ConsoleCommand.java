@@ -7,7 +7,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.operator.console.ConsoleServer;
 import io.hotpair.engine.operator.console.ShownPair;
 import io.hotpair.engine.process.CommandException;
-import io.hotpair.engine.process.Lifetime;
+import io.hotpair.engine.process.server.Lifetime;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;

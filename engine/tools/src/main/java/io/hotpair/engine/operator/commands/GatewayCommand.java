@@ -9,7 +9,7 @@ import io.hotpair.engine.internal.host.IdleMode;
 import io.hotpair.engine.operator.console.ConsoleServer;
 import io.hotpair.engine.operator.console.GatewayMonitor;
 import io.hotpair.engine.process.CommandException;
-import io.hotpair.engine.process.Lifetime;
+import io.hotpair.engine.process.server.Lifetime;
 import io.hotpair.gateway.Addresses;
 import io.hotpair.gateway.GatewayPasswords;
 import io.hotpair.gateway.SoupGateway;

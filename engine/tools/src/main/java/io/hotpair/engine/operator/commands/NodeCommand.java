@@ -7,7 +7,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.operator.console.ServerMonitor;
-import io.hotpair.engine.process.Lifetime;
+import io.hotpair.engine.process.server.Lifetime;
 import io.hotpair.engine.replica.ReplicaHost;
 import java.util.ArrayList;
 import java.util.List;

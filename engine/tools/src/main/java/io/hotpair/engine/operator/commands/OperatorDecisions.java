@@ -6,7 +6,7 @@ import io.hotpair.engine.kernel.watchdog.status.OperatorDecision.Kind;
 import io.hotpair.engine.kernel.watchdog.status.OperatorTexts;
 import io.hotpair.engine.kernel.watchdog.status.SpentDecisionException;
 import io.hotpair.engine.process.CommandException;
-import io.hotpair.engine.process.Lifetime;
+import io.hotpair.engine.process.server.Lifetime;
 import io.hotpair.journal.disk.DurableFiles;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -5,7 +5,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.WatchdogHosts;
-import io.hotpair.engine.process.Lifetime;
+import io.hotpair.engine.process.server.Lifetime;
 import io.hotpair.transport.channel.HostEndpoints;
 import io.hotpair.transport.channel.LocalAddresses;
 import io.hotpair.transport.channel.Topology;

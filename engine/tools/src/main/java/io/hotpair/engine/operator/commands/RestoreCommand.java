@@ -11,7 +11,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.operator.inspect.Timestamps;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;

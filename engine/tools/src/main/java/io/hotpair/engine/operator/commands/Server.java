@@ -2,7 +2,7 @@ package io.hotpair.engine.operator.commands;
 
 import io.hotpair.engine.command.OneLineErrors;
 import io.hotpair.engine.process.CommandException;
-import io.hotpair.engine.process.Lifetime;
+import io.hotpair.engine.process.server.Lifetime;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.hotpair.engine.operator.console;
 
-import io.hotpair.engine.process.EventTail;
-import io.hotpair.engine.process.LoggedEvent;
+import io.hotpair.engine.process.eventlog.EventTail;
+import io.hotpair.engine.process.eventlog.LoggedEvent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

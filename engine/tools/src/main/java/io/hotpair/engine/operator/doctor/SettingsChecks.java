@@ -7,7 +7,7 @@ import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.PinnedAgent;
 import io.hotpair.engine.internal.launch.ReplicaSettings;
 import io.hotpair.engine.internal.watchdog.WatchdogSettings;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import io.hotpair.gateway.SoupGateway;
 import io.hotpair.transport.channel.Topology;
 import java.io.IOException;

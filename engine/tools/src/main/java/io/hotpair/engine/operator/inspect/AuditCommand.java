@@ -2,7 +2,7 @@ package io.hotpair.engine.operator.inspect;
 
 import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.internal.text.TextEncoding;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.session.SessionName;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.hotpair.engine.internal.text.ServiceCodec;
 import io.hotpair.engine.operator.inspect.AuditRow.Column;
-import io.hotpair.engine.process.HexCodec;
+import io.hotpair.engine.process.loading.HexCodec;
 import io.hotpair.engine.replay.ReplayOutput;
 import io.hotpair.engine.replay.ReplaySession;
 import io.hotpair.engine.service.Operation;

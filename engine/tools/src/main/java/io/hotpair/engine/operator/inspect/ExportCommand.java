@@ -1,7 +1,7 @@
 package io.hotpair.engine.operator.inspect;
 
 import io.hotpair.engine.kernel.state.LinkSession;
-import io.hotpair.engine.process.FrameWriter;
+import io.hotpair.engine.process.loading.FrameWriter;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.scan.JournalScan;
 import java.io.IOException;

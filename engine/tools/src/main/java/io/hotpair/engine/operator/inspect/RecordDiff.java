@@ -1,6 +1,6 @@
 package io.hotpair.engine.operator.inspect;
 
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.SkipTable.Skip;

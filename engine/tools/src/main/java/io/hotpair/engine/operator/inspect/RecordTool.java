@@ -2,7 +2,7 @@ package io.hotpair.engine.operator.inspect;
 
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.orderbook.OrderReferences;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.sbe.RecordKind;

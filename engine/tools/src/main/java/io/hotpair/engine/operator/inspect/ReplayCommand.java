@@ -4,7 +4,7 @@ import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.internal.text.ServiceCodec;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.orderbook.OrderBookService;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import io.hotpair.engine.replay.JournalReplay;
 import io.hotpair.engine.replay.ReplayListener;
 import io.hotpair.engine.replay.ReplaySpeed;

@@ -1,7 +1,7 @@
 package io.hotpair.engine.operator.inspect;
 
 import io.hotpair.engine.internal.snapshot.ServiceInstances;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import io.hotpair.engine.replay.JournalReplay;
 import io.hotpair.engine.replay.ReplayListener;
 import io.hotpair.engine.service.Operation;

@@ -3,7 +3,7 @@ package io.hotpair.engine.operator.inspect;
 import io.hotpair.engine.config.SettingsException;
 import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.orderbook.sbe.MessageHeaderDecoder;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.sbe.OutputDecoder;

@@ -7,7 +7,7 @@ import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.RecordPlayer;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.Session;
-import io.hotpair.engine.process.Effects;
+import io.hotpair.engine.process.standalone.Effects;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.SkipTable;

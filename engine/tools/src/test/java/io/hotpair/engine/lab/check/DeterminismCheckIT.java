@@ -9,7 +9,7 @@ import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.lab.check.PlantedService.Mistake;
 import io.hotpair.engine.process.CommandException;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -7,7 +7,7 @@ import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.lab.check.PlantedService.Mistake;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import java.io.DataOutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.cli.CommandRun;
 import io.hotpair.engine.operator.inspect.RandomAnswerService;
-import io.hotpair.engine.process.FrameWriter;
+import io.hotpair.engine.process.loading.FrameWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

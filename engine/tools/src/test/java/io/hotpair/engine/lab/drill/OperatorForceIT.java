@@ -11,7 +11,7 @@ import io.hotpair.engine.lab.harness.ChildProcess;
 import io.hotpair.engine.lab.harness.PairObserver;
 import io.hotpair.engine.lab.harness.ProcessFleet;
 import io.hotpair.engine.lab.harness.Site;
-import io.hotpair.engine.process.LoggedEvent;
+import io.hotpair.engine.process.eventlog.LoggedEvent;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.directory.JournalReader;
 import io.hotpair.journal.record.RecordFlyweight;

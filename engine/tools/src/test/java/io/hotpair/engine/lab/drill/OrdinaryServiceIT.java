@@ -8,7 +8,7 @@ import io.hotpair.engine.cli.CommandRun;
 import io.hotpair.engine.cli.Hotpair;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.process.ServiceJar;
+import io.hotpair.engine.process.loading.ServiceJar;
 import io.hotpair.testing.Program;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.lab.harness.ChildProcess;
 import io.hotpair.engine.lab.harness.PairObserver;
 import io.hotpair.engine.lab.harness.Site;
-import io.hotpair.engine.process.LoggedEvent;
+import io.hotpair.engine.process.eventlog.LoggedEvent;
 import io.hotpair.testing.Program;
 import io.hotpair.testing.TestFiles;
 import java.io.IOException;

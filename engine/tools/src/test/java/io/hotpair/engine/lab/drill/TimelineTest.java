@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.lab.drill.proof.AnswerGap;
 import io.hotpair.engine.lab.harness.PairSite;
-import io.hotpair.engine.process.LoggedEvent;
+import io.hotpair.engine.process.eventlog.LoggedEvent;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

@@ -13,7 +13,7 @@ import io.hotpair.engine.lab.drill.proof.ReferenceRun;
 import io.hotpair.engine.lab.harness.load.LoadResult;
 import io.hotpair.engine.lab.harness.load.QueryCounts;
 import io.hotpair.engine.lab.harness.runqueue.RunQueueLatency;
-import io.hotpair.engine.process.CallbackCoverage;
+import io.hotpair.engine.process.standalone.CallbackCoverage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

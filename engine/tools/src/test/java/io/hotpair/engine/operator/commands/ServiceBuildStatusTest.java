@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.cli.CommandRun;
 import io.hotpair.engine.internal.text.JsonReader;
-import io.hotpair.engine.process.ServiceJar;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceJar;
+import io.hotpair.engine.process.loading.ServiceKind;
 import io.hotpair.engine.replica.PairHarness;
 import java.io.IOException;
 import java.nio.file.Files;

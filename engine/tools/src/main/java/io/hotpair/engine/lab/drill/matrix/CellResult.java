@@ -3,7 +3,7 @@ package io.hotpair.engine.lab.drill.matrix;
 import io.hotpair.engine.lab.drill.Verdict;
 import io.hotpair.engine.lab.drill.proof.ClientEvidence;
 import io.hotpair.engine.lab.harness.load.Latencies;
-import io.hotpair.engine.process.CallbackCoverage;
+import io.hotpair.engine.process.standalone.CallbackCoverage;
 import io.hotpair.engine.report.Json;
 import java.util.ArrayList;
 import java.util.Collections;

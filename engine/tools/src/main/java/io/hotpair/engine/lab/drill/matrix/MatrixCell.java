@@ -2,7 +2,7 @@ package io.hotpair.engine.lab.drill.matrix;
 
 import io.hotpair.engine.lab.drill.Fault;
 import io.hotpair.engine.lab.drill.KillTarget;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

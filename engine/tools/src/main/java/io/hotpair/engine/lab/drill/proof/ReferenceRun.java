@@ -5,7 +5,7 @@ import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.RecordPlayer;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.Session;
-import io.hotpair.engine.process.StateWatch;
+import io.hotpair.engine.process.standalone.StateWatch;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.record.OutputRecord;

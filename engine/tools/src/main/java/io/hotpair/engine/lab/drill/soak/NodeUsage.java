@@ -2,7 +2,7 @@ package io.hotpair.engine.lab.drill.soak;
 
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.operator.inspect.DiskUsage;
-import io.hotpair.engine.process.LoggedEvent;
+import io.hotpair.engine.process.eventlog.LoggedEvent;
 import io.hotpair.engine.report.Json;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.hotpair.engine.lab.drill.soak;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -5,7 +5,7 @@ import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.flow.Query;
 import io.hotpair.engine.process.CommandException;
-import io.hotpair.engine.process.StateWatch;
+import io.hotpair.engine.process.standalone.StateWatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;

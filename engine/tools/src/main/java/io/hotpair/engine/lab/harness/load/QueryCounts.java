@@ -1,8 +1,8 @@
 package io.hotpair.engine.lab.harness.load;
 
 import io.hotpair.engine.flow.FlowKind;
-import io.hotpair.engine.process.CallbackCoverage;
-import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.loading.ServiceKind;
+import io.hotpair.engine.process.standalone.CallbackCoverage;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;

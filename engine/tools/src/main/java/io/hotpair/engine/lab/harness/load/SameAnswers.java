@@ -1,6 +1,6 @@
 package io.hotpair.engine.lab.harness.load;
 
-import io.hotpair.engine.process.StateWatch;
+import io.hotpair.engine.process.standalone.StateWatch;
 import java.util.Optional;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

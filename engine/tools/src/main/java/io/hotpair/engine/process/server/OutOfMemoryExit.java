@@ -1,0 +1,78 @@
+package io.hotpair.engine.process.server;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Ends a process that lacks the memory for an orderly shutdown. For the cluster, that is a crash.
+ * The exit allocates nothing, so everything that it needs is created in advance.
+ */
+@NullMarked
+public final class OutOfMemoryExit implements AutoCloseable {
+  private static final long PRINT_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(200);
+  private static final int PRINT_CHECKS = 5; // few, because each may wait for a full collection
+  private static final int FAILURE = 1;
+
+  private final FileOutputStream err = new FileOutputStream(FileDescriptor.err);
+  private final byte[] message =
+      ("hotpair: out of memory, so this process exits without a clean shutdown. The heap's limit is "
+              + (Runtime.getRuntime().maxMemory() >> 20)
+              + " MiB: raise -Xmx in HOTPAIR_JAVA_OPTIONS\n")
+          .getBytes(StandardCharsets.UTF_8);
+
+  /** A thread of its own, because standard error may be a full pipe. */
+  private final Thread printer = new Thread(this::printOnExit, "out-of-memory-message");
+
+  private volatile boolean isExiting;
+
+  public OutOfMemoryExit() {
+    try {
+      Class.forName("java.lang.Shutdown"); // halt() needs it, and its initializer allocates
+    } catch (ClassNotFoundException e) {
+      // This JVM halts by other means.
+    }
+    printer.setDaemon(true);
+    printer.start();
+  }
+
+  /**
+   * Returns whether a lack of memory is the error or its cause. The JDK wraps it while it links.
+   */
+  public static boolean isCauseOf(Throwable error) {
+    return error instanceof OutOfMemoryError || error.getCause() instanceof OutOfMemoryError;
+  }
+
+  /** Prints the cause, and ends the process. */
+  public void now() {
+    isExiting = true;
+    LockSupport.unpark(printer);
+    for (int i = 0; i < PRINT_CHECKS && printer.isAlive(); i++) {
+      LockSupport.parkNanos(PRINT_CHECK_NS);
+    }
+    Runtime.getRuntime().halt(FAILURE);
+  }
+
+  private void printOnExit() {
+    while (!isExiting) {
+      if (Thread.interrupted()) {
+        return;
+      }
+      LockSupport.park();
+    }
+    try {
+      err.write(message);
+    } catch (IOException e) {
+      // The exit code still reports the failure.
+    }
+  }
+
+  @Override
+  public void close() {
+    printer.interrupt();
+  }
+}
