@@ -56,7 +56,7 @@ class JournalReplayTest {
     Path directory = temp.resolve("journal");
     try (JournalMaker maker = JournalMaker.open(directory, 0, 1 << 20, 700);
         OperationSource source = FlowSources.generatedOrders(3, operations)) {
-      maker.epoch().session(1).operations(1, 1, source);
+      maker.epoch().session(1).operations(1, 1, source::next);
     }
     return directory;
   }

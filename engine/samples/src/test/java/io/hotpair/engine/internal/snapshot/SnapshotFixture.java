@@ -62,7 +62,7 @@ final class SnapshotFixture implements AutoCloseable, JournalSource {
             return left-- > 0 ? source.next(into, offset) : END;
           }
         };
-    clientSequence = maker.operations(1, clientSequence + 1, next);
+    clientSequence = maker.operations(1, clientSequence + 1, next::next);
   }
 
   /** Takes a snapshot at a committed record, in one step. */

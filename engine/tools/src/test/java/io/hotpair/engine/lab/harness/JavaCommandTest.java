@@ -37,14 +37,11 @@ class JavaCommandTest {
     String passed =
         Program.of("bash", home.resolve("hotpair"), "node").env("JAVA_HOME", home).expect(0);
 
-    assertEquals(comparable(JavaCommand.OF_NODES.stream()), comparable(passed.lines()));
+    assertTrue(
+        comparable(passed.lines()).containsAll(comparable(JavaCommand.OF_NODES.stream())), passed);
   }
 
   private static List<String> comparable(Stream<String> options) {
-    return options
-        .filter(option -> option.startsWith("-X"))
-        .map(option -> option.replaceFirst("^-Xmx[0-9]+[mg]$", "-Xmx"))
-        .sorted()
-        .toList();
+    return options.map(option -> option.replaceFirst("^-Xmx[0-9]+[mg]$", "-Xmx")).toList();
   }
 }

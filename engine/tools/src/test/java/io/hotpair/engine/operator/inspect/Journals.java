@@ -50,7 +50,7 @@ final class Journals {
   static Path generated(Path directory, long seed, int count, long segmentRecords) {
     try (JournalMaker maker = JournalMaker.open(directory, 0, 1 << 20, segmentRecords);
         OperationSource source = FlowSources.generatedOrders(seed, count)) {
-      maker.epoch().session(1).operations(1, 1, source);
+      maker.epoch().session(1).operations(1, 1, source::next);
     }
     return directory;
   }

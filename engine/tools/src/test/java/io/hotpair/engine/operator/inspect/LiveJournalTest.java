@@ -51,7 +51,7 @@ class LiveJournalTest {
     long clientSequence = 0;
     for (int part = 0; part < OPERATIONS / 1_000; part++) {
       try (OperationSource source = FlowSources.generatedOrders(part, 1_000)) {
-        clientSequence = maker.operations(1, clientSequence + 1, source);
+        clientSequence = maker.operations(1, clientSequence + 1, source::next);
       }
       maker.journal().force();
       begun.countDown();

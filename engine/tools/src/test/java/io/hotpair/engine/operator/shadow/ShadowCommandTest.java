@@ -126,7 +126,7 @@ class ShadowCommandTest {
     try (JournalMaker maker = JournalMaker.open(directory.resolve("journal"), 0);
         OperationSource orders = FlowSources.generatedOrders(1, COUNT)) {
       maker.epoch().rules(ReplicatedState.RULES, rules).session(1);
-      maker.operations(1, 1, orders);
+      maker.operations(1, 1, orders::next);
     }
   }
 

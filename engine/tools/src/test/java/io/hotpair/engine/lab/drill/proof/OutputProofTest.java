@@ -103,7 +103,7 @@ class OutputProofTest {
         OperationSource orders =
             FlowSources.owned(FlowSources.generatedOrders(seed, count), Subscriptions.OWNERS)) {
       maker.epoch().rules(ReplicatedState.RULES, new OrderBookService().rulesVersion());
-      maker.session(1).operations(1, 1, orders);
+      maker.session(1).operations(1, 1, orders::next);
     }
   }
 

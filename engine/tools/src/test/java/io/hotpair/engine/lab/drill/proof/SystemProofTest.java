@@ -53,7 +53,7 @@ class SystemProofTest {
         OperationSource orders =
             FlowSources.owned(FlowSources.generatedOrders(1, ORDERS), OWNERS)) {
       maker.epoch().rules(ReplicatedState.RULES, new OrderBookService().rulesVersion());
-      maker.session(1).operations(1, 1, orders);
+      maker.session(1).operations(1, 1, orders::next);
     }
 
     run(

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
-import io.hotpair.engine.kv.KeyValueService;
 import io.hotpair.engine.replica.ReplicaContext;
 import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.samples.TallyService;
 import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -107,7 +107,7 @@ class PeriodicForceTest {
                       .with(Setting.DIR, directory.resolve("other").toString())
                       .with(Setting.DURABILITY, "forced")
                       .with(setting, 5))
-              .service(new KeyValueService());
+              .service(new TallyService());
       assertFails(SettingsException.class, context::conclude, setting.key());
     }
   }

@@ -1,6 +1,5 @@
 package io.hotpair.engine.replay;
 
-import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.kernel.state.LinkMove;
 import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.EpochStartEncoder;
@@ -10,8 +9,10 @@ import io.hotpair.journal.sbe.RulesEncoder;
 import io.hotpair.journal.sbe.SessionOpenedEncoder;
 import io.hotpair.journal.writer.ChronicleJournal;
 import java.nio.file.Path;
+import java.util.function.ToIntBiFunction;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Writes journals as a primary does. The records' timestamps are one millisecond apart. */
@@ -26,8 +27,7 @@ public final class JournalMaker implements AutoCloseable {
   private final RecordWriter writer = new RecordWriter();
   private final ExpandableArrayBuffer record = new ExpandableArrayBuffer();
   private final ExpandableArrayBuffer payload = new ExpandableArrayBuffer();
-  private final UnsafeBuffer operation =
-      new UnsafeBuffer(new byte[OperationSource.MAX_OPERATION_LENGTH]);
+  private final UnsafeBuffer operation = new UnsafeBuffer(new byte[256]);
 
   private JournalMaker(ChronicleJournal journal) {
     this.journal = journal;
@@ -132,9 +132,12 @@ public final class JournalMaker implements AutoCloseable {
   }
 
   /** Appends all operations of a source to a session; returns the last client sequence. */
-  public long operations(long sessionId, long firstClientSequence, OperationSource source) {
+  public long operations(
+      long sessionId,
+      long firstClientSequence,
+      ToIntBiFunction<MutableDirectBuffer, Integer> source) {
     long clientSequence = firstClientSequence;
-    for (int n = source.next(operation, 0); n >= 0; n = source.next(operation, 0)) {
+    for (int n = source.applyAsInt(operation, 0); n >= 0; n = source.applyAsInt(operation, 0)) {
       operation(sessionId, clientSequence++, operation, n);
     }
     return clientSequence - 1;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
-import io.hotpair.engine.kv.KeyValueService;
+import io.hotpair.samples.TallyService;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -81,7 +81,7 @@ class SettingRangesTest {
   }
 
   private static void conclude(Settings settings) {
-    new ReplicaContext().settings(settings).service(new KeyValueService()).conclude();
+    new ReplicaContext().settings(settings).service(new TallyService()).conclude();
   }
 
   private Settings settings() {
