@@ -2,9 +2,9 @@ package io.hotpair.engine.client;
 
 import io.hotpair.engine.client.SubscriberStatus.State;
 import io.hotpair.engine.events.NoticeCode;
-import io.hotpair.engine.internal.client.Backoff;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.IdleMode;
+import io.hotpair.engine.internal.threads.Backoff;
 import io.hotpair.engine.internal.threads.CallbackThreads;
 import io.hotpair.engine.internal.threads.CloseOnce;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.client;
 
+import io.hotpair.engine.internal.threads.Backoff;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -30,7 +31,7 @@ public final class Reconnector {
 
   public void onLost(Connection lost, long nowNs) {
     closing = CompletableFuture.runAsync(lost::close, executor);
-    dueNs = nowNs + backoff.nextDelayNs();
+    dueNs = backoff.onFailure(nowNs);
   }
 
   /**
@@ -48,7 +49,7 @@ public final class Reconnector {
     CompletableFuture<Connection> done = opening;
     opening = null;
     if (done.isCompletedExceptionally()) {
-      dueNs = nowNs + backoff.nextDelayNs();
+      dueNs = backoff.onFailure(nowNs);
     }
     return done.join();
   }

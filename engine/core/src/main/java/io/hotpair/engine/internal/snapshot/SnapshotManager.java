@@ -1,7 +1,9 @@
 package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.internal.snapshot.SnapshotProof.State;
+import io.hotpair.engine.internal.threads.Backoff;
 import io.hotpair.engine.kernel.state.SnapshotException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import org.agrona.concurrent.NanoClock;
 
@@ -12,6 +14,9 @@ import org.agrona.concurrent.NanoClock;
  * thread.
  */
 public final class SnapshotManager {
+  private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(5);
+  private static final long MAX_RETRY_NS = TimeUnit.MINUTES.toNanos(15);
+
   /**
    * Creating a file of this name in the snapshot directory requests a snapshot of all applied
    * records. The file is deleted when the snapshot is complete.
@@ -45,8 +50,8 @@ public final class SnapshotManager {
   private final RequestFile request;
   private final Pacer leisurely;
   private final Pacer unlimited;
-  private final Backoff snapshotBackoff = new Backoff();
-  private final Backoff retentionBackoff = new Backoff();
+  private final Backoff snapshotBackoff = new Backoff(RETRY_NS, MAX_RETRY_NS);
+  private final Backoff retentionBackoff = new Backoff(RETRY_NS, MAX_RETRY_NS);
   private long lastSequence;
   private long lastBytes;
   private long lastNs;
@@ -137,7 +142,7 @@ public final class SnapshotManager {
       }
       boolean isHeldBack = mayPrune && retention.run();
       if (retentionBackoff.hasFailed()) {
-        retentionBackoff.onSuccess();
+        retentionBackoff.reset();
         events.onRetentionRecovered();
       }
       return isHeldBack;
@@ -258,7 +263,7 @@ public final class SnapshotManager {
   }
 
   private void finish(Purpose reached) {
-    snapshotBackoff.onSuccess();
+    snapshotBackoff.reset();
     running = null;
     isRetentionDue = true;
     if (reached == Purpose.REQUESTED || request.isStuck()) {
