@@ -1,59 +1,102 @@
 package io.hotpair.benchmarks.system;
 
+import io.hotpair.engine.internal.warmup.CompilerThreads;
 import io.hotpair.engine.lab.harness.ChildProcess;
 import io.hotpair.engine.lab.harness.ProcessFleet;
+import io.hotpair.engine.lab.harness.Signals;
+import io.hotpair.engine.operator.inspect.Records;
+import io.hotpair.engine.process.FreePorts;
+import io.hotpair.journal.directory.JournalReader;
+import io.hotpair.journal.sbe.RecordKind;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.agrona.IoUtil;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * The hosts on which a system's processes run. A process's name determines its host. The client is
- * always the current process, so that one clock times everything.
+ * always the current process, so that one clock times everything. By default, all processes are its
+ * children.
  */
 @NullMarked
 public interface Hosts extends ProcessFleet.Launcher {
   /** Runs all processes on this host's loopback interface. */
-  Hosts LOCAL = new LocalHost();
+  Hosts LOCAL = new Hosts() {};
 
   /** Returns whether the processes share this process's clock, file system and {@code /proc}. */
-  boolean isLocal();
+  default boolean isLocal() {
+    return true;
+  }
 
   /** Returns the IPv4 address of a process, or of {@link Testbed#CLIENT}. */
-  String address(String process);
+  default String address(String process) {
+    return "127.0.0.1";
+  }
 
-  Cores cores(String process);
+  default Cores cores(String process) {
+    return Cores.ANY;
+  }
 
   /** Returns the first of 100 ports that are free on all hosts. */
-  int portBase();
+  default int portBase() {
+    return FreePorts.findBase();
+  }
 
   /** Returns the directory in which each run creates its directory for media drivers. */
-  Path sharedMemory();
+  default Path sharedMemory() {
+    return Path.of("/dev/shm");
+  }
 
   /**
    * Returns the path by which the processes know a file of their {@link Scratch}. {@link #start}
    * converts the paths in a command by itself.
    */
-  Path pathOf(Path file);
+  default Path pathOf(Path file) {
+    return file;
+  }
 
   /** Makes a process's event log readable here, with times from this host's clock. */
-  void follow(String process, Path events);
+  default void follow(String process, Path events) {
+    // The process writes the file here.
+  }
 
   /** Returns an action that sends SIGSTOP, and may run once. */
-  Runnable prepareStop(ChildProcess process);
+  default Runnable prepareStop(ChildProcess process) {
+    return Signals.prepareStop(process);
+  }
 
-  void resume(ChildProcess process);
+  default void resume(ChildProcess process) {
+    Signals.resume(List.of(process));
+  }
 
   /**
    * Returns the CPU time of the threads whose names contain the given text.
    *
    * @param poll keeps the clients' sessions alive while a reading waits for another host
    */
-  LongSupplier cpuMs(List<ChildProcess> processes, String thread, Runnable poll);
+  default LongSupplier cpuMs(List<ChildProcess> processes, String thread, Runnable poll) {
+    return CompilerThreads.cpuMs(
+        processes.stream().map(child -> Path.of("/proc/" + child.pid())).toList(), thread);
+  }
 
   /** Returns the number of operations in a Hotpair node's journal. */
-  long countOperations(String process, Path directory);
+  default long countOperations(String process, Path directory) {
+    long[] count = {0};
+    Records.forEach(
+        JournalReader.open(directory),
+        record -> count[0] += record.kind() == RecordKind.OPERATION ? 1 : 0);
+    return count[0];
+  }
 
   /** Deletes a directory of a {@link Scratch} on all hosts. */
-  void delete(Path directory);
+  default void delete(Path directory) {
+    IoUtil.delete(directory.toFile(), true);
+  }
+
+  @Override
+  default ChildProcess start(String name, List<String> command, Path output) throws IOException {
+    return ChildProcess.start(name, command, output);
+  }
 }
