@@ -2,8 +2,6 @@ package io.hotpair.benchmarks.page;
 
 import io.hotpair.benchmarks.result.Spread;
 import io.hotpair.engine.process.CommandException;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -89,7 +87,7 @@ final class ReadmeResults {
     text.append('\n');
     SectionResult meter = results.get(Section.METER);
     if (isPresentable(meter)) {
-      text.append("Without the scheduler, the software's own round trip takes ")
+      text.append("On one thread, with no waiting for a core, an order takes ")
           .append(ownLatency(meter, SectionLayout.PATH_OVER_UDP))
           .append(" over UDP, and ")
           .append(ownLatency(meter, SectionLayout.PATH_OVER_IPC))
@@ -110,18 +108,7 @@ final class ReadmeResults {
   }
 
   private static String cell(Spread spread, String unit) {
-    String least = rounded(spread.least());
-    String most = rounded(spread.most());
-    return rounded(spread.median())
-        + " "
-        + unit
-        + (least.equals(most) ? "" : " (" + least + " to " + most + ")");
-  }
-
-  /** A few short runs on a shared machine justify two significant digits. */
-  private static String rounded(double value) {
-    BigDecimal digits = BigDecimal.valueOf(value).round(new MathContext(2));
-    return String.format(Locale.ROOT, "%,." + Math.max(0, digits.scale()) + "f", digits);
+    return Tables.rounded(spread.median()) + " " + unit;
   }
 
   private static String timeoutOf(SectionResult result) {

@@ -131,7 +131,7 @@ final class Tables {
   }
 
   /** Short runs justify no more than three significant digits. */
-  private static String rounded(double value) {
+  static String rounded(double value) {
     return number(
         Double.isFinite(value) && value >= 1000
             ? BigDecimal.valueOf(value).round(new MathContext(3)).doubleValue()
