@@ -93,9 +93,9 @@ class ResultsPageTest {
   }
 
   @Test
-  void shouldGiveTheReadmeTwoDigitsWithRangesAndThePeersBestSetup() {
+  void shouldGiveTheReadmeTheMediansOfHotpairAndThePeersBestSetup() {
     String readme = ReadmeResults.update(README, Map.of(Section.HEADLINE, headline("")));
-    assertContains(readme, "| Round trip at 10,000 orders/s, p50 | 110 µs (100 to 120) | 330 µs |");
+    assertContains(readme, "| Round trip at 10,000 orders/s, p50 | 110 µs | 333 µs |");
     assertTrue(readme.startsWith("a\n") && readme.endsWith("z") && !readme.contains("\nx\n"));
     assertThrows(CommandException.class, () -> ReadmeResults.update("no block", Map.of()));
   }

@@ -31,7 +31,7 @@ final class Losses {
         () -> cluster.roles().map(roles -> Long.MAX_VALUE).or(() -> tryPromote(shared)));
   }
 
-  private Optional<Long> tryPromote(long shared) {
+  Optional<Long> tryPromote(long shared) {
     return operator
         .decide("promote")
         .map(

@@ -47,7 +47,8 @@ final class RecoveryWalkTest {
 
   private static final String FIXED_SITES =
       """
-      sites, begun:reverse, admitted:kill_primary, moved:kill_watchdog, nothing:lose_origin
+      sites, begun:reverse, admitted:kill_primary, moved:kill_watchdog, nothing:lose_origin,
+      nothing:power_failure
       """;
   private static final String PAIRS = "pairs";
   private static final String CHOICE =

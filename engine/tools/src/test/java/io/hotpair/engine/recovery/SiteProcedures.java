@@ -47,7 +47,7 @@ final class SiteProcedures {
     int target = 1 - origin;
     long shared = traffic.run();
     traffic.checkReplicas();
-    boolean isLoss = step.fault() == Fault.LOSE_ORIGIN || step.fault() == Fault.LOSE_TARGET;
+    boolean isLoss = step.fault().compareTo(Fault.LOSE_ORIGIN) >= 0;
     if (!isLoss) {
       traffic.gateway.submitBurst(Traffic.BURST);
     }
@@ -71,6 +71,7 @@ final class SiteProcedures {
       }
       case LOSE_ORIGIN -> lose(origin, shared, step.after() == After.NOTHING);
       case LOSE_TARGET -> lose(target, shared, false);
+      case POWER_FAILURE -> losePower(origin, shared);
     }
     cluster.startReplicas();
     // Whatever has happened, repeating the command must end the switch.
@@ -145,6 +146,17 @@ final class SiteProcedures {
     traffic.checkReplicas();
     assertEquals(1 - site, activeSite(), "the lost site returns as the inactive one");
     assertTrue(nodesOf(site).get(0).keeps(last), "lost records are set aside");
+  }
+
+  private void losePower(int site, long shared) throws IOException {
+    nodesOf(site).forEach(NodeHost::crash);
+    for (NodeHost node : nodesOf(site)) {
+      node.losePower();
+    }
+    cluster.startReplicas();
+    cluster.await(
+        "a node serves or is promoted",
+        () -> cluster.hasPrimary() || losses.tryPromote(shared).isPresent());
   }
 
   private static void restart(WatchdogHost watchdog) throws IOException {

@@ -31,7 +31,9 @@ record SiteWalk(long seed, ThreadingMode threads, List<SiteWalk.Switch> steps) i
     KILL_ALL,
     /** The site is killed, the other is promoted if necessary, and the first returns. */
     LOSE_ORIGIN,
-    LOSE_TARGET
+    LOSE_TARGET,
+    /** The active site loses the records that it has not fsynced. The other site still has them. */
+    POWER_FAILURE
   }
 
   record Switch(After after, Fault fault) {

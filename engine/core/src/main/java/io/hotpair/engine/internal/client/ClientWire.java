@@ -144,6 +144,9 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
 
   /** Explains why a client has had no response at all, or returns null if no cause is known. */
   public String whyUnanswered(long silenceNs) {
+    if (silenceNs >= ONE_WAY_NS && timelines.areAllAbandoned()) {
+      return SilenceNotices.ABANDONED;
+    }
     return silenceNs >= ONE_WAY_NS && streams.isOneWay()
         ? SilenceNotices.answersBlocked(streams.responseChannel())
         : null;

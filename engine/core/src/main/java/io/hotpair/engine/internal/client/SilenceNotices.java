@@ -19,6 +19,10 @@ public final class SilenceNotices {
               + " keeps trying."
               + ACTION);
 
+  static final String ABANDONED =
+      NoticeCode.NO_PRIMARY.message(
+          "Only nodes with a history that a forced promotion has replaced respond, and this client ignores them. Check the path to the promoted site. If the cluster has returned to the earlier history on purpose, restart this client or gateway.");
+
   private SilenceNotices() {}
 
   static String answersBlocked(String responseChannel) {

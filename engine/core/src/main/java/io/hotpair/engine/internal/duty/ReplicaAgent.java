@@ -152,13 +152,13 @@ public final class ReplicaAgent implements Agent {
 
   /**
    * Chooses the network ports on which a datagram wakes this thread. Client messages wake the
-   * primary, an observer, and a standby that relays them to the primary. Any other standby only
-   * stores client messages, so it can sleep until the primary's record arrives.
+   * primary, an observer or inactive node, and a standby that relays them to the primary. Any other
+   * standby only stores client messages, so it can sleep until the primary's record arrives.
    */
   private void chooseWhatWakes(long nowNs) {
     NodeRole role = node.protocol().role();
     clientPorts.onDuty(
-        role == NodeRole.PRIMARY || role == NodeRole.OBSERVER || node.relay().isActive(), nowNs);
+        role == NodeRole.PRIMARY || node.protocol().isInactive() || node.relay().isActive(), nowNs);
     peerPorts.onDuty(node.isAwaitingPeers(), nowNs);
   }
 

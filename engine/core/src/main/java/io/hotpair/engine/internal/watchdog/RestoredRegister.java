@@ -5,6 +5,8 @@ import io.hotpair.engine.kernel.model.Ballot;
 import io.hotpair.engine.kernel.model.ClusterMetadata;
 import io.hotpair.engine.kernel.model.LastSeen;
 import io.hotpair.engine.kernel.model.Position;
+import io.hotpair.engine.kernel.model.Site;
+import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.disk.DurableFiles;
@@ -16,9 +18,9 @@ import java.util.Set;
 import java.util.SortedSet;
 
 /**
- * Creates the register of a restored cluster (B2). The register's view lists every node as a
- * member, with an incarnation that never ran. The first start is therefore an ordinary cold start
- * (P9): the watchdog waits for all nodes, and promotes the node with the longest journal.
+ * Creates the register of a restored cluster (B2). The register's view lists every node of one site
+ * as a member, with an incarnation that never ran. The first start is therefore an ordinary cold
+ * start (P9): the watchdog waits for all nodes, and promotes the node with the longest journal.
  */
 public final class RestoredRegister {
   private static final String REGISTER = "register";
@@ -58,13 +60,20 @@ public final class RestoredRegister {
     RegisterFile.make(
         directory.resolve(REGISTER),
         RegisterLayout.header(settings.all().get(Setting.CLUSTER), nodeIds, clusterId),
-        settings.roster().number() == 0 ? firstSlot(registerId, nodeIds) : RegisterSlot.ofNew(0),
+        settings.roster().number() == 0
+            ? firstSlot(registerId, nodeIds, settings.roster().sites())
+            : RegisterSlot.ofNew(0),
         FileRegister.finder(topology.host(Topology.WATCHDOG_ID), settings.isVolumeSingle()));
   }
 
-  private static RegisterSlot firstSlot(long registerId, SortedSet<Integer> nodeIds) {
+  private static RegisterSlot firstSlot(long registerId, SortedSet<Integer> nodeIds, Sites sites) {
+    Site active = sites.of(nodeIds.first());
     long first = Ballot.base(registerId) + 1;
-    List<Member> members = nodeIds.stream().map(nodeId -> new Member(nodeId, first)).toList();
+    List<Member> members =
+        nodeIds.stream()
+            .filter(nodeId -> active == null || active.has(nodeId))
+            .map(nodeId -> new Member(nodeId, first))
+            .toList();
     return new RegisterSlot(
         0,
         new View(first, first, nodeIds.first(), members),

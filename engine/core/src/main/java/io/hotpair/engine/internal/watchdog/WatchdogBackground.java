@@ -31,6 +31,9 @@ final class WatchdogBackground implements Agent {
   private final EventLog log;
   private boolean isFailing;
 
+  /** A standby that starts in an empty directory creates its register later. */
+  private boolean hadRegister;
+
   /**
    * Creates the agent, and discards any operator requests that were left for an earlier watchdog
    * process.
@@ -70,7 +73,9 @@ final class WatchdogBackground implements Agent {
 
   /** The nodes store all that the register has (W4), so nothing needs to be written again here. */
   private void checkRegister() {
-    if (HeldFile.isDeleted(register)) {
+    boolean isAbsent = HeldFile.isDeleted(register);
+    hadRegister |= !isAbsent;
+    if (isAbsent && hadRegister) {
       log.notices()
           .raise(
               NoticeCode.FILES_MISSING,

@@ -3,8 +3,11 @@ package io.hotpair.engine.kernel.client;
 import io.hotpair.engine.kernel.model.NodeIds;
 import io.hotpair.engine.kernel.model.Timeline;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +24,11 @@ public final class TimelineFilter {
   /** The timeline of the messages that this client has accepted. */
   private @Nullable Timeline accepted;
 
-  private record Announced(
-      long clusterId, Timeline timeline, AtomicReference<Timeline> ofCluster) {}
+  private record Announced(long clusterId, Timeline timeline, AtomicReference<Timeline> ofCluster) {
+    boolean isAbandoned() {
+      return ofCluster.get().descendsFrom(timeline);
+    }
+  }
 
   /**
    * The newest timeline of each cluster. It outlives sessions, so that a new one cannot return to
@@ -57,14 +63,18 @@ public final class TimelineFilter {
     return leavesAncestor;
   }
 
+  /** Returns whether nodes have announced a timeline, but all of them an abandoned one. */
+  public boolean areAllAbandoned() {
+    List<Announced> heard = Stream.of(byNode).filter(Objects::nonNull).toList();
+    return !heard.isEmpty() && heard.stream().allMatch(Announced::isAbandoned);
+  }
+
   /**
    * Returns whether to ignore a node's messages. A node without sites announces nothing, and is
    * never ignored.
    */
   public boolean isAbandoned(long clusterId, int nodeId) {
     Announced node = byNode[nodeId];
-    return node != null
-        && node.clusterId() == clusterId
-        && node.ofCluster().get().descendsFrom(node.timeline());
+    return node != null && node.clusterId() == clusterId && node.isAbandoned();
   }
 }

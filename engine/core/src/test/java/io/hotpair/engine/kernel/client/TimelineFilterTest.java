@@ -33,8 +33,10 @@ class TimelineFilterTest {
     TimelineFilter later = new TimelineFilter(newest);
 
     later.onAnnounced(CLUSTER, 0, Timeline.ROOT);
+    assertTrue(later.areAllAbandoned());
     later.onAnnounced(CLUSTER + 1, 1, Timeline.ROOT);
 
+    assertFalse(later.areAllAbandoned());
     assertTrue(later.isAbandoned(CLUSTER, 0));
     assertFalse(later.isAbandoned(CLUSTER + 1, 1));
   }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.internal.text.JsonReader;
 import io.hotpair.engine.internal.text.ServiceCodec;
-import io.hotpair.engine.process.server.Idle;
 import io.hotpair.engine.process.standalone.Effects;
 import io.hotpair.engine.service.MessageDescriber;
 import java.io.IOException;

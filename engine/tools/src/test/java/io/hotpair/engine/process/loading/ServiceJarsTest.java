@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.cli.CommandRun;
 import io.hotpair.engine.config.SettingsException;
 import io.hotpair.engine.kv.KeyValueService;
-import io.hotpair.engine.process.server.Idle;
 import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
 import java.io.IOException;

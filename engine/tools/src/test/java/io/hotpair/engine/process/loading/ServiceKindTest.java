@@ -13,7 +13,6 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.process.CommandException;
-import io.hotpair.engine.process.server.Idle;
 import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
 import java.io.IOException;

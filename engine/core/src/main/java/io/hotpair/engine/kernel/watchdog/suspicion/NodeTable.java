@@ -60,12 +60,12 @@ public final class NodeTable {
   }
 
   /**
-   * Returns whether every node has sent at least one heartbeat. Until then, a silent node might
-   * have newer state than the others.
+   * Returns whether every node of the active site has sent at least one heartbeat. Until then, a
+   * silent node might have newer state than the others.
    */
   public boolean isEveryoneHeard() {
     for (NodeWatch node : nodes) {
-      if (!node.isHeard()) {
+      if (!node.isHeard() && !node.isInactive()) {
         return false;
       }
     }

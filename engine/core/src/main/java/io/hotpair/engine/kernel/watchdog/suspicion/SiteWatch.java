@@ -83,7 +83,9 @@ public final class SiteWatch {
     return sites.active(view, state);
   }
 
-  /** Returns the lag of a site's most advanced node, or null while the primary is silent. */
+  /**
+   * Returns the lag of a site's most advanced node, or null while the primary is silent or gone.
+   */
   public @Nullable Lag lag(Site site, long nowNs) {
     NodeWatch primary = nodes.find(view.primaryId());
     Lag least = null;
@@ -94,7 +96,11 @@ public final class SiteWatch {
               ? lag
               : least;
     }
-    return primary != null && isFresh(primary, nowNs) ? least : null;
+    boolean isServing =
+        primary != null
+            && isFresh(primary, nowNs)
+            && view.names(primary.nodeId(), primary.report().incarnation());
+    return isServing ? least : null;
   }
 
   /** Returns the longest round trip from the primary to a site's nodes, or 0 if none is known. */

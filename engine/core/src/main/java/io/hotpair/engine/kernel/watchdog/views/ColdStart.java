@@ -95,6 +95,7 @@ public final class ColdStart {
       return new Verdict.Pending(List.of(best));
     }
     Reason loss = restartCheck.findLoss(chosen, needed.stream().map(this::nodeOf).toList());
+    loss = loss != null ? loss : restartCheck.findLossAgainstInactive(chosen, nodes);
     return loss == null ? start(view, chosen) : new Verdict.Block(Blocker.of(loss));
   }
 

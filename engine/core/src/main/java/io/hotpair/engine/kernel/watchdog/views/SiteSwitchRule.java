@@ -68,8 +68,12 @@ public final class SiteSwitchRule {
    * Returns the step that is due, or null. No member may have failed. Allocates only for a step.
    */
   public Verdict.@Nullable Grant judge(View view, SiteState state, long nowNs) {
-    if (!sites.exist() || view.version() == 0) {
+    if (view.version() == 0) {
       return null;
+    }
+    if (!sites.exist()) {
+      // The sites were removed from the settings, which ends a switch.
+      return state.phase() == Phase.STEADY ? null : NextView.withSiteState(view, SiteState.STEADY);
     }
     Site origin = sites.active(view, state);
     Site target = sites.other(origin);

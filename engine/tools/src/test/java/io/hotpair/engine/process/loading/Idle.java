@@ -1,4 +1,4 @@
-package io.hotpair.engine.process.server;
+package io.hotpair.engine.process.loading;
 
 import io.hotpair.engine.service.Operation;
 import io.hotpair.testing.EmptySnapshots;
