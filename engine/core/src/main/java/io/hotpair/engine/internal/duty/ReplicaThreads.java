@@ -18,6 +18,8 @@ import io.hotpair.engine.internal.storage.PeriodicForce;
 import io.hotpair.engine.internal.threads.AgentThread;
 import io.hotpair.engine.internal.threads.Pulse;
 import io.hotpair.engine.internal.threads.UseGuard;
+import io.hotpair.engine.kernel.model.ProcessIds;
+import io.hotpair.engine.kernel.model.Site;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
@@ -192,9 +194,14 @@ public final class ReplicaThreads implements AutoCloseable {
    */
   public void startLivenessConnections(ClusterId cluster, SharedRole sharedRole) {
     var self = new LivenessClient.Identity(cluster::get, settings.nodeId, sharedRole::incarnation);
+    Site site = settings.sites.of(settings.nodeId);
+    int turn = 0;
     for (InetSocketAddress watchdog : settings.host.lifelines()) {
+      // The other site's watchdog is not needed, and may be down for long.
+      boolean isNeeded =
+          site == null || site.has(ProcessIds.watchdog(turn++)) || !site.hasWatchdog();
       String notice = "lifeline." + watchdog.getHostString() + ":" + watchdog.getPort();
-      LivenessListener logged = new LoggedLiveness(plan.log(), notice);
+      LivenessListener logged = isNeeded ? new LoggedLiveness(plan.log(), notice) : why -> {};
       Agent lifeline =
           new LivenessClient(watchdog, self, logged, SystemNanoClock.INSTANCE, driver.keys());
       startIsolated(lifeline, UPKEEP_IDLE_NS);

@@ -79,7 +79,11 @@ public final class SiteSettings {
     if (site.nodeCount() == 0) {
       throw settings.refuse(
           Setting.SITES,
-          "gives " + site.name() + " no node of " + settings.get(Setting.CLUSTER) + "; add one");
+          "gives "
+              + site.name()
+              + " no node of "
+              + settings.get(Setting.CLUSTER)
+              + "; add one (in a system file, to component.NAME.replicas)");
     }
     return site;
   }

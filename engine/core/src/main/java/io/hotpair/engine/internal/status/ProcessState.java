@@ -194,8 +194,15 @@ public record ProcessState(
    */
   private static SortedMap<Integer, NodeStatus> heard(
       SortedMap<Integer, Map<CounterName, Long>> nodes, long ageNs) {
+    // A node in an earlier epoch may have records that a forced promotion has discarded.
+    long epoch =
+        nodes.values().stream()
+            .mapToLong(node -> node.getOrDefault(CounterName.EPOCH, 0L))
+            .max()
+            .orElse(0);
     long mostHeld =
         nodes.values().stream()
+            .filter(node -> node.getOrDefault(CounterName.EPOCH, 0L) == epoch)
             .mapToLong(node -> node.getOrDefault(CounterName.APPENDED, 0L))
             .max()
             .orElse(0);

@@ -56,7 +56,12 @@ public final class SiteActions {
           : "Site " + name + " is active already.";
     }
     if (!roles.isActive()) {
-      throw new IllegalStateException(OperatorTexts.NOT_ACTIVE);
+      throw new IllegalStateException(
+          roles.machine().blockerText().isEmpty()
+              ? OperatorTexts.NOT_ACTIVE
+              : "no watchdog is active. If site "
+                  + active.name()
+                  + " is lost, run 'hotpair promote' here");
     }
     if (phase == Phase.SWITCHING) {
       return "This reverses the switch in progress, and keeps " + name + " active.";
@@ -117,7 +122,7 @@ public final class SiteActions {
             + "  1. The nodes of %2$s join the view. Commits then wait for the round trip.\n"
             + "  2. One of them becomes primary. Clients pause for a few round trips.\n"
             + "  3. The nodes of %1$s leave the view, and follow.\n"
-            + "  4. %6$s\nNothing is lost.",
+            + "  4. %6$s\nNothing is lost.%7$s",
         active.name(),
         site.name(),
         lag.records(),
@@ -125,7 +130,10 @@ public final class SiteActions {
         watch.roundTripNs(site) / NS_PER_MS,
         hasWatchdog(site, nowNs)
             ? "A watchdog of " + site.name() + " is the active one from then on."
-            : "This watchdog stays active, because " + site.name() + " has none running.");
+            : "This watchdog stays active, because " + site.name() + " has none running.",
+        site.nodeCount() == 1
+            ? " Afterwards there is no hot standby, because that site has one node."
+            : "");
   }
 
   /**

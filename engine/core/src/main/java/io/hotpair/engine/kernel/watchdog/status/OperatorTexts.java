@@ -138,8 +138,8 @@ public final class OperatorTexts {
     return switch (decision.kind()) {
       case FORCE ->
           BlockerTexts.format(
-              "WARNING: committed operations that only other nodes have are LOST, and clients are"
-                  + " not told. Node %d was forced, and is the primary and only member of view %s,"
+              "WARNING: committed operations that only other nodes have are LOST, and clients may"
+                  + " not be told. Node %d was forced, and is the primary and only member of view %s,"
                   + " epoch %s. The event 'forced' in the event log records what may be lost.",
               decision.nodeId(), version, ViewNumbers.format(view.epoch()));
       case ACCEPT ->
