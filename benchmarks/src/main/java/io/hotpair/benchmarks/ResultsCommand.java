@@ -68,8 +68,7 @@ final class ResultsCommand implements Callable<Integer> {
   @Option(
       names = "--orders",
       paramLabel = "FILE",
-      description =
-          "LOBSTER or ITCH 5.0 file for the headline workload. Default: generated orders.")
+      description = "LOBSTER or ITCH 5.0 file for the section that checks the generated orders.")
   private Path orders;
 
   @Option(

@@ -1,7 +1,6 @@
 package io.hotpair.benchmarks.page;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -9,7 +8,7 @@ import java.util.stream.Stream;
 /**
  * The optional files that the sections use.
  *
- * @param orders the order flow of the headline workload. Without it, orders are generated.
+ * @param orders the recorded orders that check the generated ones.
  * @param olderBuild an unpacked archive or a launcher to compare with
  */
 public record Inputs(Optional<Path> orders, Optional<Path> olderBuild) {
@@ -17,12 +16,6 @@ public record Inputs(Optional<Path> orders, Optional<Path> olderBuild) {
   public Inputs {
     orders = orders.map(path -> path.toAbsolutePath().normalize());
     olderBuild = olderBuild.map(path -> path.toAbsolutePath().normalize());
-  }
-
-  List<String> workloadOptions() {
-    List<String> options = new ArrayList<>(List.of("--headline"));
-    options.addAll(ordersOptions());
-    return options;
   }
 
   List<String> ordersOptions() {

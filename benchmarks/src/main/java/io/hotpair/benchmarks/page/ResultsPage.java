@@ -104,7 +104,7 @@ final class ResultsPage {
     } else {
       paragraph(Tables.bySystem(result, layout.rows()));
     }
-    if (section == Section.HEADLINE) {
+    if (section == Section.HEADLINE || section == Section.RECORDED) {
       paragraph(ordersOf(result));
     }
     SvgPlots plots = new SvgPlots(result, Tables::titleOf);
@@ -114,7 +114,7 @@ final class ResultsPage {
           case COLD -> plots.overTime("", "the first operation");
           case BURST -> plots.overTime(BURST, "the start of the burst");
           case KILLED, STOPPED -> plots.aroundFirstFault();
-          case METER, SATURATION, FORCED, TRADERS, REPLAY, THROUGHPUT, IDLE, FAULTS ->
+          case METER, SATURATION, RECORDED, FORCED, TRADERS, REPLAY, THROUGHPUT, IDLE, FAULTS ->
               Optional.empty();
         };
     plot.ifPresent(
@@ -127,7 +127,7 @@ final class ResultsPage {
   /** Says whether the orders were real or generated. */
   static String ordersOf(BenchResult result) {
     if (!result.command().contains(" --orders ")) {
-      return "The orders are generated, because no file of market data was given.";
+      return "The orders are generated, so any clone can repeat this.";
     }
     return "The orders are [recorded market data](../benchmarks/README.md#the-recorded-orders).";
   }

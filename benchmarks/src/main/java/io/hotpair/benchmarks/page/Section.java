@@ -15,7 +15,7 @@ public enum Section {
       "--rate 10000 --runs 2 --warm-up 25 --seconds 10 --set hotpair.warm.up=failover",
       "--rate 500 --runs 1 --warm-up 0 --seconds 0.2"),
   METER(
-      "bench meter ORDERS OLDER",
+      "bench meter OLDER",
       "--runs 30 --warm-up 30",
       "--runs 10 --warm-up 30",
       "--runs 1 --warm-up 0 --seconds 0.1"),
@@ -24,6 +24,11 @@ public enum Section {
       "--runs 5 --seconds 10",
       "--runs 2 --warm-up 60 --seconds 10 --set hotpair.warm.up=failover",
       "--runs 1 --warm-up 0 --seconds 0.2 --sessions 1,2 --in-flight 16"),
+  RECORDED(
+      "bench compare PEERS WORKLOAD ORDERS --measure saturation --sessions 1",
+      "--runs 5 --seconds 10",
+      "--runs 2 --warm-up 60 --seconds 10 --set hotpair.warm.up=failover",
+      "--runs 1 --warm-up 0 --seconds 0.2 --in-flight 16"),
   THROUGHPUT(
       "bench throughput WORKLOAD",
       "--start 40000 --precision 5 --runs 3 --warm-up 30 --seconds 5",
@@ -97,7 +102,7 @@ public enum Section {
     List<String> arguments = new ArrayList<>();
     for (String word : (command + " " + size(profile)).split(" ", -1)) {
       switch (word) {
-        case "WORKLOAD" -> arguments.addAll(inputs.workloadOptions());
+        case "WORKLOAD" -> arguments.add("--headline");
         case "PEERS" -> arguments.addAll(peers(profile));
         case "ORDERS" -> arguments.addAll(inputs.ordersOptions());
         case "OLDER" -> arguments.addAll(inputs.olderBuildOptions());

@@ -43,6 +43,7 @@ record SectionLayout(String title, String method, List<Row> rows) {
       case HEADLINE -> headline();
       case THROUGHPUT -> throughput();
       case SATURATION -> saturation();
+      case RECORDED -> recorded();
       case FORCED -> forced();
       case TRADERS -> traders();
       case REPLAY -> replay();
@@ -121,12 +122,21 @@ record SectionLayout(String title, String method, List<Row> rows) {
                 .at("16 sessions")));
   }
 
+  private static SectionLayout recorded() {
+    return new SectionLayout(
+        "A check with recorded orders",
+        """
+        This repeats the saturated rate with the orders of `--orders`, to show whether the generated orders give the same result.
+        """,
+        List.of(SATURATED_RATE));
+  }
+
   private static SectionLayout forced() {
     return new SectionLayout(
         "With fsync",
         """
         Both systems fsync an order before they answer it. Hotpair runs with `hotpair.durability = forced`, and Aeron Cluster
-        with file sync level 1. All nodes share one disk. Hotpair's nodes fsync one after the other, and Aeron Cluster's at the same time.
+        with file sync level 1. All nodes share one disk.
         """,
         List.of(P50, P90, P99, UNANSWERED, STALLED, WARM_UP));
   }
@@ -238,7 +248,7 @@ record SectionLayout(String title, String method, List<Row> rows) {
         "The primary is killed",
         """
         The benchmark sends SIGKILL to the primary, or to Aeron Cluster's leader, under the headline workload. It then restarts the node.
-        Aeron Cluster's leader timeout is reduced from 10 s to 100 ms, and its other timeouts in proportion. Its restart includes a wait of
+        Aeron Cluster's leader timeout is reduced from 10 s to `--peer-timeout-ms`, and its [other timeouts](../benchmarks/README.md#aeron-clusters-timeouts) with it. Its restart includes a wait of
         10 s for the mark files of the killed process. With so short a timeout, a follower can fail to join the new leader's log in time,
         which extends the gap by seconds. The gap is the longest time between two answers. The steps start at the kill, so their sum can differ from it.
         """,
@@ -250,7 +260,7 @@ record SectionLayout(String title, String method, List<Row> rows) {
         "The primary is stopped",
         """
         The benchmark freezes the primary or the leader with SIGSTOP, as if its host had hung, and resumes it after the failover. Both systems
-        must wait for a timeout. Aeron Cluster's is 100 ms, as above. Hotpair's [adapts](tuning.md#the-failure-detection-timeout) to the heartbeats, and
+        must wait for a timeout. Aeron Cluster's is reduced as above. Hotpair's [adapts](tuning.md#the-failure-detection-timeout) to the heartbeats, and
         each fault follows at least 7 s of calm. After a start, the gap is 100 ms or more, as the [fault matrix](#faults) shows.
         """,
         FAILOVER);

@@ -67,7 +67,7 @@ public final class TradingDay {
   public static TradingDay generate(long seed) {
     return new TradingDay(
         "generated orders (seed " + seed + ")",
-        FlowSources.generatedOrders(seed, GENERATED_OPERATIONS));
+        FlowSources.quotedOrders(seed, GENERATED_OPERATIONS));
   }
 
   private void addEndOfDay(BookView book, UnsafeBuffer operation) {

@@ -82,7 +82,8 @@ class CheckoutIT {
 
   @Test
   void shouldPublishNoLocalDirectories() throws IOException {
-    String stored = Files.readString(home.resolve("docs/results/cold.json"));
+    measure(Section.RECORDED);
+    String stored = Files.readString(home.resolve("docs/results/recorded.json"));
     assertTrue(page().contains("--orders orders.csv"), page());
     assertFalse(stored.contains("/private/"), stored);
   }

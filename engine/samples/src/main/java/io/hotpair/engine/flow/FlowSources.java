@@ -75,6 +75,16 @@ public final class FlowSources {
   }
 
   /**
+   * Generates limit orders and cancellations for one symbol, like those of a recorded market.
+   *
+   * @param seed the same seed produces the same operations
+   * @param count the number of operations after which the source ends, at least 1
+   */
+  public static OperationSource quotedOrders(long seed, long count) {
+    return new LimitedSource(new QuotedOrders(seed), count);
+  }
+
+  /**
    * Wraps a source, and assigns owners to its new orders in rotation.
    *
    * @param orders the source to wrap, which is closed with the returned source
