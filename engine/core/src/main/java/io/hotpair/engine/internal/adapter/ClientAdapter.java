@@ -38,7 +38,11 @@ final class ClientAdapter implements IngressHandler {
    * network, because they belong to links and in-process clients.
    */
   private boolean isIgnored(long sessionId) {
-    return unserved.isWaiting() || !SessionIds.isRemote(sessionId) || node.protocol().isInactive();
+    return unserved.isWaiting() || !SessionIds.isRemote(sessionId) || isInactive();
+  }
+
+  private boolean isInactive() {
+    return !unserved.isWaiting() && node.protocol().isInactive();
   }
 
   @Override
@@ -48,7 +52,7 @@ final class ClientAdapter implements IngressHandler {
 
   @Override
   public boolean onSessionOpen(long sessionId, int streamId, String channel, String wantedName) {
-    return node.protocol().isInactive()
+    return isInactive()
         || unserved.rejects(sessionId, streamId, channel, wantedName, clock.nanoTime())
         || node.ingress().onSessionOpen(sessionId, streamId, channel);
   }
@@ -98,7 +102,7 @@ final class ClientAdapter implements IngressHandler {
       DirectBuffer buffer,
       int offset,
       int length) {
-    if (node.protocol().isInactive()) {
+    if (isInactive()) {
       // A query that is meant for this node is marked as a repeat. The members answer the others.
       return !isAgain || inactive.onQuery(sessionId, number, atLeast, true, buffer, offset, length);
     }
@@ -114,7 +118,7 @@ final class ClientAdapter implements IngressHandler {
 
   @Override
   public boolean onPositionQuery(PositionQuery query, boolean isForbidden, DirectBuffer bytes) {
-    if (node.protocol().isInactive()) {
+    if (isInactive()) {
       return !query.isAgain() || inactive.onPositionQuery(query, isForbidden, bytes);
     }
     if (!isIgnored(query.sessionId())) {
@@ -165,7 +169,7 @@ final class ClientAdapter implements IngressHandler {
 
   @Override
   public boolean onFollow(FollowDecoder follow) {
-    if (node.protocol().isInactive()) {
+    if (isInactive()) {
       return true;
     }
     // Variable-length fields must be read in schema order.

@@ -127,11 +127,11 @@ class BacklogTest {
     }
     primary.stageNs = SECOND_NS / 100;
     primary.node.apply();
-    assertEquals(0, count("SESSION_OPENED"), "a stalled primary must not pass for a busy one");
+    assertEquals(0, count("BACKLOG"), "a stalled primary must not pass for a busy one");
 
     watch(SECOND_NS);
     primary.node.apply();
-    assertEquals(1, count("SESSION_OPENED 6.0"));
+    assertEquals(1, count("BACKLOG 6.0"));
   }
 
   @Test
@@ -140,10 +140,10 @@ class BacklogTest {
     fill();
     drain();
     fill();
-    assertEquals(0, count("SESSION_OPENED"));
+    assertEquals(0, count("BACKLOG"));
     watch(SECOND_NS);
     primary.node.apply();
-    assertEquals(1, count("SESSION_OPENED 6.0"));
+    assertEquals(1, count("BACKLOG 6.0"));
   }
 
   private void watch(long ns) {
