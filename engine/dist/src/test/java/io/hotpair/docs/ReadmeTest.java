@@ -35,10 +35,10 @@ class ReadmeTest {
   /** Returns the README, the manual and each module's README. */
   static List<Path> documents() throws IOException {
     List<Path> documents = new ArrayList<>(List.of(README, HOME.resolve("CONTRIBUTING.md")));
-    for (String module : List.of("transport", "journal", "engine", "benchmarks")) {
+    for (String module :
+        List.of("transport", "journal", "engine", "engine/samples", "benchmarks")) {
       documents.add(HOME.resolve(module).resolve("README.md"));
     }
-    documents.add(HOME.resolve("engine/tools/recovery-walks.md"));
     documents.addAll(files(HOME.resolve("docs"), ".md"));
     return documents;
   }

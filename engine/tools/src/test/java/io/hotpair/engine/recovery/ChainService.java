@@ -15,7 +15,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>The operation {@code -n} makes build {@code n} throw. Later builds apply it, so a forgotten
  * skip either stops a node or changes its state. Some other operations throw before they change
- * anything, and the service rejects every operation that fails in that way.
+ * anything, and the service rejects every operation that fails in that way. A storage error that
+ * becomes an operation's result therefore shows as a wrong state.
  *
  * <p>The operations from a link are only listed, so they change no answer and no output.
  */

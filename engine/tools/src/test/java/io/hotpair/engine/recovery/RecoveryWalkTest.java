@@ -24,7 +24,31 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Runs the recovery procedures in combination, and checks that they lose only what they state (R1).
- * CONTRIBUTING.md describes {@code -Dwalk}, which selects other walks than the fixed ones.
+ * {@code -Dwalk} selects other walks than the fixed ones:
+ *
+ * <ul>
+ *   <li>{@code pairs}: every ordered pair of steps, which takes over 7 minutes on two idle cores.
+ *   <li>{@code 20m}: random walks of 40 steps, started for this long (s, m or h). Their seeds count
+ *       up from {@code -Dhotpair.test.seed}.
+ *   <li>{@code skip,prune:full}: these steps ({@link Step}) with their options ({@link Variant}).
+ *       Walks that are separated by {@code /} run side by side.
+ *   <li>{@code dedicated,skip}: the same, with dedicated threads on the nodes and the observer.
+ *   <li>{@code system,source.skip,target.restore}: a {@link SystemWalk}. {@code dedicated} may
+ *       follow {@code system}. {@code system,20m} runs random ones of 20 steps.
+ *   <li>{@code sites,moved:kill_primary}: a {@link SiteWalk}. {@code sites,all} tries every fault
+ *       at every step, and {@code sites,20m} runs random switches.
+ * </ul>
+ *
+ * <p>In pair walks and random walks, the seed draws the options. Three of four start from an aged
+ * cluster, and one of three uses dedicated threads. A failed walk keeps its directories, event logs
+ * and a thread dump, and prints the options that repeat it. {@code -Dwalk.timeout.s=15} shortens
+ * the wait for a stuck cluster.
+ *
+ * <p>The faults have limits. A power failure erases only unsynced records and outputs, and changes
+ * the boot id. A crash falls between two duty cycles or inside a snapshot callback. In a system
+ * with dedicated threads, the media driver still sends what the crashed node had offered. A lost
+ * watchdog shuts down cleanly, an upgrade changes only the service's build, and the observer is in
+ * the settings from the start. Only the simulator has network faults.
  */
 final class RecoveryWalkTest {
   private static final String FIXED =

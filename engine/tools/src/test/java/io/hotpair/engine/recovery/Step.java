@@ -2,7 +2,12 @@ package io.hotpair.engine.recovery;
 
 import java.io.IOException;
 
-/** The steps of a walk. Any step can follow any other. */
+/**
+ * The steps of a walk. Any step can follow any other.
+ *
+ * <p>Without options, {@code empty_node} first starts the node with another service, which must be
+ * refused. {@code return_node} ignores its options if the node is from a rival or replaced cluster.
+ */
 enum Step {
   FAILOVER,
   TAKEOVER,

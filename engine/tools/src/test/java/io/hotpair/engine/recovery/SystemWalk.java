@@ -8,7 +8,26 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A series of steps on a new system of two linked clusters. See {@link Walk} for the fields. */
+/**
+ * A series of steps on a new system of two linked clusters. See {@link Walk} for the fields.
+ *
+ * <p>Each cluster has its own hosts, client, subscriber and checks. Traffic on either side also
+ * crosses the link, so lost history includes the link's operations. A restore uses {@code hotpair
+ * restore --component}. After each step, these must hold on every node of the target:
+ *
+ * <ol>
+ *   <li>The service has received each of the source's outputs once and in order, except for a skip
+ *       and for what a confirmed plan has announced.
+ *   <li>The link stops if and only if the source has lost outputs that the target has applied, or
+ *       has deleted outputs that the target has lost. But if the target has lost all of the link's
+ *       operations, the link counts as new, and starts at the first retained output.
+ *   <li>A stop lasts through a restart and a failover of the target. Every second stop is tested in
+ *       this way, beginning with the first. The others show that the link follows a restored source
+ *       without a restart.
+ *   <li>{@code hotpair resume} ends the stop. Its plan has the model's numbers, and the plan's id
+ *       works only once.
+ * </ol>
+ */
 record SystemWalk(long seed, ThreadingMode threads, List<SystemStep> steps) implements Walkable {
   static final String PREFIX = "system,";
   private static final int RANDOM_LENGTH = 20;
