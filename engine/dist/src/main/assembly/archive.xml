@@ -50,6 +50,7 @@
         <include>*.md</include>
         <include>*.svg</include>
         <include>paged/*.md</include>
+        <include>positions/README.md</include>
         <include>gateway/*.py</include>
         <include>gateway/haproxy.cfg</include>
         <include>kubernetes/*.yaml</include>
@@ -81,6 +82,7 @@
       <includes>
         <include>benchmarks/README.md</include>
         <include>engine/README.md</include>
+        <include>engine/samples/README.md</include>
         <include>transport/src/main/sbe/*.xml</include>
         <include>journal/src/main/sbe/*.xml</include>
         <include>engine/core/src/main/sbe/*.xml</include>

@@ -40,7 +40,15 @@ final class ManualCommands {
     List<Path> pages =
         new ArrayList<>(List.of(home.resolve("README.md"), home.resolve("CONTRIBUTING.md")));
     for (String directory :
-        List.of("transport", "journal", "engine", "benchmarks", "docs", "docs/paged")) {
+        List.of(
+            "transport",
+            "journal",
+            "engine",
+            "engine/samples",
+            "benchmarks",
+            "docs",
+            "docs/paged",
+            "docs/positions")) {
       try (Stream<Path> files = Files.list(home.resolve(directory))) {
         files.filter(file -> file.toString().endsWith(".md")).sorted().forEach(pages::add);
       }
