@@ -78,8 +78,7 @@ public enum Setting {
       TEXT,
       "",
       "Two sites, each with its node ids and watchdogs, such as `east = 0 1 watchdog-0, west = 2 3 watchdog-1`. A new cluster starts in the"
-          + " first. The other follows asynchronously. In a system file, write the hosts' names instead of node ids.",
-      "you must be able to switch to another site"),
+          + " first. The other follows asynchronously. In a system file, write the hosts' names instead of node ids."),
   DIR(
       Task.WHO,
       "hotpair.dir",

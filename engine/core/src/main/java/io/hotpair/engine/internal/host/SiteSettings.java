@@ -43,7 +43,7 @@ public final class SiteSettings {
         .map(ProcessIds::watchdog)
         .forEach(id -> unplaced.put(ProcessIds.word(id), id));
     List<Site> sites = new ArrayList<>();
-    for (String part : text.split(",")) {
+    for (String part : text.split(",", -1)) {
       sites.add(site(settings, part, unplaced));
     }
     if (sites.size() != 2 || sites.get(0).name().equals(sites.get(1).name())) {

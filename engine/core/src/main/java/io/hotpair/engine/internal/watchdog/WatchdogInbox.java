@@ -17,6 +17,7 @@ import io.hotpair.transport.sbe.PromiseDecoder;
 import io.hotpair.transport.sbe.SiteReportDecoder;
 import io.hotpair.transport.sbe.SpeaksDecoder;
 import io.hotpair.transport.sbe.WireRole;
+import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
@@ -99,7 +100,9 @@ public final class WatchdogInbox implements ControlHandler {
             report.nodeId(),
             report.lastEpoch(),
             report.lastSequence(),
-            report.timestampNs(),
+            report.timestampNs() == 0
+                ? ""
+                : Instant.EPOCH.plusNanos(report.timestampNs()).toString(),
             report.roundTripNs());
   }
 

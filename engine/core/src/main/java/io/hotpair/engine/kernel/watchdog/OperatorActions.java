@@ -82,7 +82,7 @@ final class OperatorActions {
         timelines.current(),
         timelines.oldBuilds(),
         leftSite(chosen.nodeId()),
-        cluster.sites().timestampNs(chosen.nodeId(), chosen.end()));
+        cluster.sites().timeOf(chosen.nodeId(), chosen.end()));
   }
 
   /** Returns the site that a promotion of this node would leave, or null (X2). */

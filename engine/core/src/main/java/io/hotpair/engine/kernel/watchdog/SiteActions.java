@@ -118,11 +118,13 @@ public final class SiteActions {
 
     return String.format(
         Locale.ROOT,
-        "Site %1$s is active. Site %2$s is %3$,d records (%4$.0f ms) behind, and its round trip is %5$.1f ms.\n"
-            + "  1. The nodes of %2$s join the view. Commits then wait for the round trip.\n"
-            + "  2. One of them becomes primary. Clients pause for a few round trips.\n"
-            + "  3. The nodes of %1$s leave the view, and follow.\n"
-            + "  4. %6$s\nNothing is lost.%7$s",
+        """
+        Site %1$s is active. Site %2$s is %3$,d records (%4$.0f ms) behind, and its round trip is %5$.1f ms.
+          1. The nodes of %2$s join the view. Commits then wait for the round trip.
+          2. One of them becomes primary. Clients pause for a few round trips.
+          3. The nodes of %1$s leave the view, and follow.
+          4. %6$s
+        Nothing is lost.%7$s""",
         active.name(),
         site.name(),
         lag.records(),

@@ -5,7 +5,6 @@ import io.hotpair.engine.kernel.model.ProcessIds;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.model.ViewNumbers;
 import io.hotpair.engine.protocol.View;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -69,10 +68,8 @@ public final class OperatorTexts {
   public static String loss(PromotionPlan plan) {
     Position end = plan.chosen().end();
     StringBuilder text = new StringBuilder("Any operation after " + at(end) + " is LOST.");
-    if (plan.lastTimestampNs() != 0) {
-      text.append(" That record has the time ")
-          .append(Instant.EPOCH.plusNanos(plan.lastTimestampNs()))
-          .append('.');
+    if (!plan.lastTime().isEmpty()) {
+      text.append(" That record has the time ").append(plan.lastTime()).append('.');
     }
     Timeline timeline = plan.chosen().timeline();
     if (!timeline.covers(plan.timeline())) {

@@ -16,7 +16,7 @@ import java.util.List;
  * @param timeline the newest timeline that the watchdog follows.
  * @param oldBuilds the ids of the processes whose builds know no timelines.
  * @param otherSite the site that will be inactive, or null in a cluster without sites.
- * @param lastTimestampNs the timestamp of the chosen journal's last record, or 0 if it is unknown.
+ * @param lastTime the time of the chosen journal's last record. It is empty if unknown.
  */
 public record PromotionPlan(
     Reason reason,
@@ -26,7 +26,7 @@ public record PromotionPlan(
     Timeline timeline,
     List<Integer> oldBuilds,
     Site otherSite,
-    long lastTimestampNs) {
+    String lastTime) {
   /**
    * What the watchdog knows about a node's journal.
    *

@@ -28,7 +28,7 @@ public final class SiteWatch {
     final Lag applied = new Lag();
     long lastEpoch;
     long lastSequence;
-    long timestampNs;
+    String time = "";
     long roundTripNs;
   }
 
@@ -40,14 +40,15 @@ public final class SiteWatch {
   }
 
   /**
-   * Records a node's report on the end of its journal. A timestamp or round trip of 0 is unknown.
+   * Records a node's report on the end of its journal. An empty time or a round trip of 0 is
+   * unknown.
    */
   public void onReport(
-      int nodeId, long lastEpoch, long lastSequence, long timestampNs, long roundTripNs) {
+      int nodeId, long lastEpoch, long lastSequence, String time, long roundTripNs) {
     Node node = byId[nodeId];
     node.lastEpoch = lastEpoch;
     node.lastSequence = lastSequence;
-    node.timestampNs = timestampNs;
+    node.time = time;
     node.roundTripNs = roundTripNs > 0 && roundTripNs < freshNs ? roundTripNs : node.roundTripNs;
   }
 
@@ -113,12 +114,10 @@ public final class SiteWatch {
     return longestNs;
   }
 
-  /** Returns the timestamp of the record at which a node's journal ends, or 0 if it is unknown. */
-  public long timestampNs(int nodeId, Position end) {
+  /** Returns the time of the record at which a node's journal ends. It is empty if unknown. */
+  public String timeOf(int nodeId, Position end) {
     Node node = byId[nodeId];
-    return node.lastEpoch == end.epoch() && node.lastSequence == end.sequence()
-        ? node.timestampNs
-        : 0;
+    return node.lastEpoch == end.epoch() && node.lastSequence == end.sequence() ? node.time : "";
   }
 
   /** Returns why a node of the inactive site could not join soon, or null if it could. */

@@ -13,7 +13,7 @@ final class SiteChecks {
   /** Checks a view that follows another under the same ballot. */
   static void onView(SimRun sim, View last, SiteState before, View next, SiteState after) {
     Sites sites = sim.parameters().sites();
-    if (!sites.exist() || next.version() == 0 || next.isForced() && !last.isForced()) {
+    if (!sites.exist() || next.version() == 0 || (next.isForced() && !last.isForced())) {
       return;
     }
     Site active = sites.active(next, after);
