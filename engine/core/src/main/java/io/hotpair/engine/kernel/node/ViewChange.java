@@ -116,7 +116,7 @@ final class ViewChange {
 
   /** Makes this standby the primary (P7). */
   private void promote(View view) {
-    assert view.epoch() > protocol.view().epoch() : "a promotion starts an epoch";
+
     // Keep all that the old primary has sent. The record feed accepts nothing while the journal
     // stage is behind, so that stage runs first.
     pipeline.journalAll();

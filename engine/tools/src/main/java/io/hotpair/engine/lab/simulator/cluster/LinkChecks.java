@@ -2,6 +2,7 @@ package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.kernel.model.Lineage;
 import io.hotpair.engine.kernel.node.links.LinkPlan;
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.state.LinkMove;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.lab.simulator.base.Violation;
@@ -16,6 +17,7 @@ import io.hotpair.transport.sbe.ConfirmDecoder;
 import io.hotpair.transport.sbe.MessageHeaderDecoder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -24,6 +26,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * histories, and not against what the link reports.
  */
 final class LinkChecks {
+  private static final long JOURNALING_NS = 5_000_000;
   private static final long SESSION_ID = LinkSession.idOf(SimLink.NAME);
   private static final String ONE_HISTORY = "links-follow-one-history";
 
@@ -237,8 +240,27 @@ final class LinkChecks {
     // A member that was removed without knowing it lacks records, and cannot tell.
     boolean isMember = target.watchdog().view().names(node.id(), node.incarnation());
     boolean isMistaken = !isMember || target.checks().isAbandoned(node);
-    if (!node.protocol().isMember() || !(isMistaken || hasCause(positionOf(node), reason))) {
-      throw new Violation("links-stop-for-a-cause", node.name() + " stops its link: " + reason);
+    Supplier<Violation> violation =
+        () ->
+            new Violation(
+                "links-stop-for-a-cause",
+                node.name() + " stops its link at " + positionOf(node) + ": " + reason);
+    if (!node.protocol().isMember()) {
+      throw violation.get();
+    }
+    if (!isMistaken && !hasCause(positionOf(node), reason)) {
+      // The poll that stops the link may have put its last output into the ring just before.
+      ReplicaProtocol stopped = node.protocol();
+      target
+          .faults()
+          .later(
+              JOURNALING_NS,
+              () -> {
+                boolean isSameProcess = node.isUp() && node.incarnation() == stopped.incarnation();
+                if (isSameProcess && !hasCause(positionOf(node), reason)) {
+                  throw violation.get();
+                }
+              });
     }
 
     target.count("stops of links");

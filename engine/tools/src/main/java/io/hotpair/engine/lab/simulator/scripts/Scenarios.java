@@ -364,9 +364,15 @@ public final class Scenarios {
   /** Isolates the standby when it knows a client's session, but not yet the session's name. */
   public void isolateStandbyDuringALogin() {
     ClientProcess client = sim.clients()[0];
-    client.crash(0);
-    await(client::hasFoundCluster);
-    isolateStandby();
+    // The moment between the session and its name is short, so one login rarely suffices.
+    for (int round = 0; round < 6; round++) {
+      client.crash(0);
+      await(client::hasFoundCluster);
+      isolateStandby();
+      sim.processes().forEach(node -> connect(node.endpoint(), standby.endpoint()));
+      connect(watchdog.endpoint(), standby.endpoint());
+      await(sim.checks()::isRedundant);
+    }
   }
 
   /**
