@@ -21,7 +21,7 @@ public final class SilenceNotices {
 
   static final String ABANDONED =
       NoticeCode.NO_PRIMARY.message(
-          "Only nodes with a history that a forced promotion has replaced respond, and this client ignores them. Check the path to the promoted site. If the cluster has returned to the earlier history on purpose, restart this client or gateway.");
+          "Only nodes with another history than that of the latest known forced promotion respond, and this client ignores them. Check the path to the promoted site. If the cluster has changed to that history on purpose, restart this client or gateway.");
 
   private SilenceNotices() {}
 

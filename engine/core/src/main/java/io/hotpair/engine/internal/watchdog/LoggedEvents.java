@@ -244,7 +244,8 @@ final class LoggedEvents implements WatchdogEvents {
         register.lastForceNs(),
         "timeline",
         register.metadata().timeline().id());
-    if (why == GrantReason.SITE_STATE || why == GrantReason.SITE_ACTIVATED) {
+    if (roster.sites().exist()
+        && (why == GrantReason.SITE_STATE || why == GrantReason.SITE_ACTIVATED)) {
       SiteState state = register.metadata().siteState();
       log.event(
           "sites",

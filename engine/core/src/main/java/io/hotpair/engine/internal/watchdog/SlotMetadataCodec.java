@@ -137,8 +137,9 @@ final class SlotMetadataCodec {
     // Earlier releases did not write these fields.
     int wireVersion = bytes.hasRemaining() ? WireVersion5.ofStored(bytes.getInt()) : 0;
     long lossEpoch = bytes.hasRemaining() ? bytes.getLong() : 0;
-    Timeline timeline =
-        bytes.hasRemaining() ? Timeline.read(index -> bytes.getLong()) : Timeline.ROOT;
+    long[] ids = new long[Timeline.MAX_ANCESTORS + 1];
+    Arrays.setAll(ids, index -> bytes.hasRemaining() ? bytes.getLong() : 0);
+    Timeline timeline = Timeline.read(index -> ids[index]);
     SiteState siteState =
         bytes.hasRemaining()
             ? SiteState.of(bytes.get(), bytes.getInt(), bytes.getLong())

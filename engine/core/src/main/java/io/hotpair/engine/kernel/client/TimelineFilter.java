@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a client from mixing two sites' histories after a forced promotion (X2). Once any client
- * that shares the {@link Newest} has heard of a timeline, all ignore the nodes in its ancestors.
- * Not thread-safe.
+ * that shares the {@link Newest} has heard of a timeline, all ignore the nodes in its ancestors and
+ * rivals. Not thread-safe.
  */
 @NullMarked
 public final class TimelineFilter {
@@ -26,7 +26,7 @@ public final class TimelineFilter {
 
   private record Announced(long clusterId, Timeline timeline, AtomicReference<Timeline> ofCluster) {
     boolean isAbandoned() {
-      return ofCluster.get().descendsFrom(timeline);
+      return !timeline.covers(ofCluster.get());
     }
   }
 

@@ -9,6 +9,7 @@ import io.hotpair.engine.kernel.watchdog.suspicion.Lag;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeWatch;
 import io.hotpair.engine.kernel.watchdog.suspicion.SiteWatch;
 import io.hotpair.engine.kernel.watchdog.views.SiteSwitchRule;
+import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -159,8 +160,16 @@ public final class SiteActions {
     return plan;
   }
 
-  /** Returns the active site's name, or an empty string during a switch. */
+  /**
+   * Returns the active site's name, or an empty string until the primary has the last view of a
+   * switch.
+   */
   public String settledSite() {
-    return !watch.sites().exist() || watch.state().isUnderWay() ? "" : watch.active().name();
+    View view = roles.view().get();
+    NodeWatch primary = cluster.nodes().find(view.primaryId());
+    boolean isInstalled = primary != null && primary.report().version() >= view.version();
+    return watch.sites().exist() && isInstalled && !watch.state().isUnderWay()
+        ? watch.active().name()
+        : "";
   }
 }

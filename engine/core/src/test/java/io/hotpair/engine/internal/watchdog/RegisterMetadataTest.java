@@ -84,6 +84,18 @@ class RegisterMetadataTest {
   }
 
   @Test
+  void shouldKeepASwitchInTheRootTimeline() throws IOException {
+    ClusterMetadata metadata = metadata(3, "10.0.0.").in(Timeline.ROOT, 0);
+    try (FileRegister register = open(file)) {
+      register.keep(metadata);
+      try (FileRegister copy = open(image())) {
+        assertEquals(
+            new SiteState(SiteState.Phase.SWITCHING, 1, 30_000_000), copy.metadata().siteState());
+      }
+    }
+  }
+
+  @Test
   void shouldBeginWithAnEmptyLedger() {
     try (FileRegister register = open(file)) {
       assertEquals(ClusterMetadata.NEW, register.metadata());

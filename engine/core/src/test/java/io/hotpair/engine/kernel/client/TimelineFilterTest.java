@@ -28,6 +28,17 @@ class TimelineFilterTest {
   }
 
   @Test
+  void shouldStayWithTheFirstOfTwoRivalsUntilAPromotionFollowsBoth() {
+    filter.onAnnounced(CLUSTER, 2, PROMOTED);
+    assertFalse(filter.onAnnounced(CLUSTER, 0, new Timeline(12, List.of())));
+    assertTrue(filter.isAbandoned(CLUSTER, 0));
+
+    assertTrue(filter.onAnnounced(CLUSTER, 0, new Timeline(15, List.of(12L, 9L))));
+    assertFalse(filter.isAbandoned(CLUSTER, 0));
+    assertTrue(filter.isAbandoned(CLUSTER, 2));
+  }
+
+  @Test
   void shouldKeepANewSessionFromTheOldTimelineOfItsClusterOnly() {
     filter.onAnnounced(CLUSTER, 2, PROMOTED);
     TimelineFilter later = new TimelineFilter(newest);
