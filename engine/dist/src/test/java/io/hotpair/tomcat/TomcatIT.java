@@ -64,7 +64,12 @@ class TomcatIT {
     String classPath = "server:" + codeOf(Tomcat.class) + ":" + codeOf(PostConstruct.class);
     server =
         Program.bareJava(
-                "@" + HOME.resolve(".mvn/java-options"), "-cp", classPath, Server.class.getName())
+                "@" + HOME.resolve(".mvn/java-options"),
+                // Without this, Tomcat skips one of its checks for leaks.
+                "--add-opens=java.rmi/sun.rmi.transport=ALL-UNNAMED",
+                "-cp",
+                classPath,
+                Server.class.getName())
             .in(directory)
             .builder()
             .redirectErrorStream(false)
