@@ -30,6 +30,10 @@ public final class FakeProcess {
   boolean isRunning = true;
   public boolean isObserver;
   public String refusal = "";
+
+  /** The commit position of a process in the inactive site. */
+  long followedTo;
+
   private final List<Integer> peers;
   private long beats;
   private long heardAtNs;
@@ -132,7 +136,7 @@ public final class FakeProcess {
   NodeReport report(NodeReport report, long nowNs) {
     NodeRole role = role();
     Position journal = directory.journal;
-    long committed = isMember() ? journal.sequence() : 0;
+    long committed = isMember() ? journal.sequence() : followedTo;
     report
         .from(nodeId, role, incarnation)
         .beat(++beats, nowNs)

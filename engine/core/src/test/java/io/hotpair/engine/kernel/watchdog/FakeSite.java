@@ -2,8 +2,11 @@ package io.hotpair.engine.kernel.watchdog;
 
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.Position;
+import io.hotpair.engine.kernel.model.ProcessIds;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.RegistrationResponse;
+import io.hotpair.engine.kernel.model.Site;
+import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.watchdog.ports.ViewSender;
 import io.hotpair.engine.kernel.watchdog.registration.Roster;
@@ -12,6 +15,8 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 
 /** The hosts, directories and processes around a watchdog, for simulating operator actions. */
 public final class FakeSite {
@@ -54,7 +59,20 @@ public final class FakeSite {
    * records.
    */
   public static FakeSite whole(int size) {
-    FakeSite site = new FakeSite(size);
+    return served(new FakeSite(size));
+  }
+
+  /** Returns the pair of nodes 0 and 1, which node 2 follows in the inactive site. */
+  static FakeSite withInactiveNode() {
+    FakeSite site = new FakeSite(3);
+    Site east = new Site("east", 0b011 | 1L << ProcessIds.watchdog(0));
+    Sites sites = new Sites(List.of(east, new Site("west", 0b100)));
+    site.roster = new Roster(Set.of(), 1, 0, FakeProcess.FIRST_WIRE, false, sites);
+    site.startWatchdog();
+    return served(site);
+  }
+
+  private static FakeSite served(FakeSite site) {
     site.startAll();
     site.run(50 * MS);
     site.commit(1_000);
@@ -197,6 +215,10 @@ public final class FakeSite {
 
   private void admit(FakeProcess primary, FakeProcess newcomer) {
     newcomer.directory.journal = primary.directory.journal;
+    if (!Objects.equals(roster.sites().of(primary.nodeId), roster.sites().of(newcomer.nodeId))) {
+      newcomer.followedTo = primary.directory.journal.sequence();
+      return;
+    }
     if (areAdmitRequestsLost) {
       primary.directory.kept = register.kept(primary.view);
       primary.directory.newcomer = new Member(newcomer.nodeId, newcomer.incarnation);

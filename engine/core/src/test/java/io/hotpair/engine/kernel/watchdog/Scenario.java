@@ -46,6 +46,7 @@ final class Scenario {
     String[] words = line.split(" ", -1);
     switch (words[0]) {
       case "cluster" -> use(FakeSite.whole(parseInt(words[1])));
+      case "two-sites" -> use(FakeSite.withInactiveNode());
       case "new-cluster" -> use(new FakeSite(parseInt(words[1])));
       case "run" -> run(parseInt(words[1].replace("ms", "")));
       case "commit" -> site.commit(parseInt(words[1]));

@@ -130,7 +130,12 @@ public sealed interface Reason {
 
   /** The newest journal ends before a position that a node once reported as committed (I2). */
   record JournalTooShort(
-      int nodeId, StorageIdentity storage, Position end, int witnessId, Position committed)
+      int nodeId,
+      StorageIdentity storage,
+      Position end,
+      int witnessId,
+      Position committed,
+      boolean isWitnessInactive)
       implements Reason {
     @Override
     public String code() {
@@ -139,7 +144,9 @@ public sealed interface Reason {
 
     @Override
     public List<Remedy> otherRemedies() {
-      return List.of(new Remedy.RestoreDirectory(witnessId), new Remedy.ForcePromotion());
+      return isWitnessInactive
+          ? List.of(new Remedy.PromoteInactiveSite())
+          : List.of(new Remedy.RestoreDirectory(witnessId), new Remedy.ForcePromotion());
     }
   }
 

@@ -43,6 +43,14 @@ public sealed interface Remedy {
     }
   }
 
+  /** Make the inactive site active, because it has records that the active site has lost (X2). */
+  record PromoteInactiveSite() implements Remedy {
+    @Override
+    public boolean mayLoseData() {
+      return true;
+    }
+  }
+
   /** Make the running node with the newest journal the only member. */
   record ForcePromotion() implements Remedy {
     @Override

@@ -1,5 +1,7 @@
 package io.hotpair.engine.kernel.watchdog.suspicion;
 
+import io.hotpair.engine.kernel.model.Position;
+import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.protocol.Member;
 
 /** The watchdog's failure-detection state for one node. */
@@ -47,6 +49,11 @@ public final class NodeWatch {
   private boolean isSuspicionOrdinary;
   private boolean isInactive;
 
+  /** The highest commit position of the node's earlier incarnations, and its timeline. */
+  private Position earlierCommitted = Position.START;
+
+  private Timeline earlierTimeline = Timeline.ROOT;
+
   public NodeWatch(int nodeId, WatchdogTimings timings, long nowNs) {
     this.nodeId = nodeId;
     this.timings = timings;
@@ -81,6 +88,8 @@ public final class NodeWatch {
 
   /** Records a heartbeat from a new incarnation. */
   public void onNewIncarnation(NodeReport next, long nowNs, long audibleNs) {
+    earlierCommitted = highestCommitted(report.timeline());
+    earlierTimeline = report.timeline();
     estimator.restart(nowNs);
     maxGapNs = 0;
     incarnationHeardAtNs = nowNs;
@@ -235,6 +244,16 @@ public final class NodeWatch {
 
   public NodeReport report() {
     return report;
+  }
+
+  /**
+   * Returns the highest commit position that the node has reported in a timeline. A restarted node
+   * no longer knows how much of its journal is committed.
+   */
+  public Position highestCommitted(Timeline timeline) {
+    Position earlier = earlierTimeline.is(timeline) ? earlierCommitted : Position.START;
+    Position current = report.timeline().is(timeline) ? report.committedTo() : Position.START;
+    return earlier.compareTo(current) > 0 ? earlier : current;
   }
 
   public boolean isHeard() {

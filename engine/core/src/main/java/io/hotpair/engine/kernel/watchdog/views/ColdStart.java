@@ -96,7 +96,21 @@ public final class ColdStart {
     }
     Reason loss = restartCheck.findLoss(chosen, needed.stream().map(this::nodeOf).toList());
     loss = loss != null ? loss : restartCheck.findLossAgainstInactive(chosen, nodes);
-    return loss == null ? start(view, chosen) : new Verdict.Block(Blocker.of(loss));
+    if (loss != null) {
+      return new Verdict.Block(Blocker.of(loss));
+    }
+    List<Member> unheard = hasAllCommitted(view, chosen) ? List.of() : unheardInactiveNodes();
+    return unheard.isEmpty() ? start(view, chosen) : new Verdict.Pending(unheard);
+  }
+
+  /**
+   * Just after the watchdog's start, the heartbeats that prove a loss may still be on their way.
+   */
+  private List<Member> unheardInactiveNodes() {
+    return Stream.of(nodes.all())
+        .filter(node -> node.isInactive() && !node.isHeard() && !node.isSuspected())
+        .map(node -> new Member(node.nodeId(), 0))
+        .toList();
   }
 
   /** Of two equal journals, an old copy must not be chosen, because it would block the start. */

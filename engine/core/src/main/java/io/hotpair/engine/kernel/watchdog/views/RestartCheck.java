@@ -6,7 +6,6 @@ import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.watchdog.ports.Register;
 import io.hotpair.engine.kernel.watchdog.registration.FormerMembers;
 import io.hotpair.engine.kernel.watchdog.status.Reason;
-import io.hotpair.engine.kernel.watchdog.suspicion.NodeReport;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeTable;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeWatch;
 import io.hotpair.engine.protocol.Member;
@@ -68,28 +67,23 @@ public final class RestartCheck {
     for (NodeWatch witness : witnesses) {
       Position committed = mustHaveSurvived(witness);
       if (end.compareTo(committed) < 0) {
-        return new Reason.JournalTooShort(nodeId, storage, end, witness.nodeId(), committed);
+        return new Reason.JournalTooShort(nodeId, storage, end, witness.nodeId(), committed, false);
       }
     }
     return null;
   }
 
   /**
-   * Checks whether a running node of the inactive site has committed records that the chosen node
+   * Checks whether a node of the inactive site has reported committed records that the chosen node
    * lacks, as after a power failure in the active site. Only an operator may give them up (X2).
    */
   Reason findLossAgainstInactive(NodeWatch chosen, NodeTable nodes) {
     Position end = chosen.report().journal();
     for (NodeWatch node : nodes.all()) {
-      NodeReport report = node.report();
-      if (node.isInactive()
-          && node.isPresent()
-          && report.timeline().is(chosen.report().timeline())
-          && report.lastEpoch() >= end.epoch()
-          && report.committed() > end.sequence()) {
-        Position committed = new Position(report.lastEpoch(), report.committed());
+      Position committed = node.highestCommitted(chosen.report().timeline());
+      if (node.isInactive() && end.compareTo(committed) < 0) {
         return new Reason.JournalTooShort(
-            chosen.nodeId(), presentStorage(chosen), end, node.nodeId(), committed);
+            chosen.nodeId(), presentStorage(chosen), end, node.nodeId(), committed, true);
       }
     }
     return null;

@@ -92,7 +92,8 @@ final class SimOperator {
           watchdog,
           () ->
               new OperatorDecision(OperatorDecision.Kind.ACCEPT_REGISTER, SimRun.NOBODY, version));
-    } else if (remedy instanceof Remedy.ForcePromotion) {
+    } else if (remedy instanceof Remedy.ForcePromotion
+        || remedy instanceof Remedy.PromoteInactiveSite) {
       confirm(
           watchdog,
           () ->
