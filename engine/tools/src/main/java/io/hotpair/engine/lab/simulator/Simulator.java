@@ -203,6 +203,9 @@ public final class Simulator {
       new PermanentFaults(sim, sim.newRandom()).run();
     }
     sim.heal();
+    if (kind == RunKind.SITE_SWITCH) {
+      sites.switchIntoPartitions();
+    }
     if (sites != null) {
       sites.switchWithoutFaults();
     }

@@ -40,6 +40,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -89,15 +90,44 @@ class SitesIT {
   }
 
   @Test
-  void shouldGainASiteSwitchBothWaysAndSurviveADisaster() throws IOException {
+  void shouldCheckThePathsBetweenTheSites() throws IOException {
+    openSites();
+    for (Result doctor : doctors("")) {
+      assertEquals(0, doctor.exitCode(), doctor::toString);
+      assertContains(doctor.out(), "That host is in the other site");
+    }
+
+    testbed.lab().links(SiteDrill::areDistant, LinkState.CUT);
+    for (Result doctor : doctors(" --wait 10")) {
+      assertEquals(1, doctor.exitCode(), doctor::toString);
+    }
+  }
+
+  private List<Result> doctors(String options) {
+    List<CompletableFuture<Result>> started =
+        Stream.concat(EAST.stream(), WEST.stream())
+            .map(host -> launch(host, commandWith("doctor") + options))
+            .map(
+                doctor ->
+                    CompletableFuture.supplyAsync(doctor::run, task -> new Thread(task).start()))
+            .toList();
+    return started.stream().map(CompletableFuture::join).toList();
+  }
+
+  private void openSites() throws IOException {
     NetworkLab.whyUnavailable().ifPresent(Assumptions::abort);
-    assumeTrue(Program.succeeds("python3", "--version"), "needs Python");
     Settings settings =
         SiteDrill.withSites(Settings.defaults())
             .with(Setting.WARM_UP, "off")
             .with(Setting.SERVICE, GatewayIT.Counter.class.getName());
     testbed = closedLater(SiteDrill.distantSites(settings, 1));
     pair = closedLater(new ProcessPair(directory.resolve("pair"), settings, testbed));
+  }
+
+  @Test
+  void shouldGainASiteSwitchBothWaysAndSurviveADisaster() throws IOException {
+    assumeTrue(Program.succeeds("python3", "--version"), "needs Python");
+    openSites();
     processes = closedLater(new Processes(directory));
     // This runs in a thread of its own, which stays in the client's namespace.
     assertTimeoutPreemptively(

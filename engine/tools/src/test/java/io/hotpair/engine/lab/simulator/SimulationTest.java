@@ -110,8 +110,9 @@ class SimulationTest {
   @Tag("gate")
   void shouldSwitchAndLoseSites() {
     SimulationReport switches = run(RunKind.SITE_SWITCH, QUICK_SEEDS, 1);
-    // Each run ends with one switch without faults.
-    assertTrue(switches.count("site switches") >= QUICK_SEEDS + 10, switches::summary);
+    assertTrue(switches.count("site switches") >= 2 * QUICK_SEEDS, switches::summary);
+    assertTrue(
+        switches.count("partitioned switches that serve") >= 2 * QUICK_SEEDS, switches::summary);
     assertTrue(switches.count("reversed site switches") >= 10, switches::summary);
     SimulationReport losses = run(RunKind.SITE_LOSS, QUICK_SEEDS, 1);
     assertTrue(losses.count("journals set aside") >= QUICK_SEEDS, losses::summary);

@@ -4,10 +4,13 @@ import io.hotpair.engine.kernel.model.Site;
 import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.cluster.SimNode;
 import io.hotpair.engine.lab.simulator.cluster.SimRun;
 import io.hotpair.engine.lab.simulator.cluster.SimWatchdog;
 import io.hotpair.engine.lab.simulator.plan.Fault;
+import io.hotpair.engine.lab.simulator.plan.RunParameters;
+import io.hotpair.engine.protocol.View;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -16,6 +19,14 @@ import java.util.stream.Stream;
 public final class SiteChanges {
   private static final long MS = 1_000_000;
   private static final long MEAN_PAUSE_NS = 40 * MS;
+  private static final long FINE_STEP_NS = MS / 10;
+  private static final int PARTITIONS = 3;
+
+  /** The views of a switch: its beginning, two admissions, the move, the drop and the takeover. */
+  private static final int VIEWS_OF_SWITCH = 6;
+
+  /** Long enough for a failover, a takeover, and a switch that reverses at its deadline. */
+  private static final long PARTITION_NS = 20 * RunParameters.TAKEOVER_TIMEOUT_NS;
 
   private final SimRun sim;
   private final SimRandom random;
@@ -31,10 +42,12 @@ public final class SiteChanges {
   }
 
   private void forEachLink(BiConsumer<Integer, Integer> action) {
-    for (Site site : sites.all()) {
-      endpoints(site)
-          .forEach(from -> endpoints(sites.other(site)).forEach(to -> action.accept(from, to)));
-    }
+    sites.all().forEach(site -> forEachLinkFrom(site, action));
+  }
+
+  private void forEachLinkFrom(Site site, BiConsumer<Integer, Integer> action) {
+    endpoints(site)
+        .forEach(from -> endpoints(sites.other(site)).forEach(to -> action.accept(from, to)));
   }
 
   private List<Integer> endpoints(Site site) {
@@ -75,12 +88,69 @@ public final class SiteChanges {
   public void switchWithoutFaults() {
     Site target = sites.other(active());
     sim.require(() -> sim.watchdog().switchTo(target));
-    sim.require(
-        () ->
-            active().equals(target)
-                && sim.watchdog().isIn(target)
-                && sim.watchdog().register().metadata().siteState().equals(SiteState.STEADY));
+    sim.require(() -> active().equals(target) && sim.watchdog().isIn(target) && isSteady());
     sim.requireRecovery();
+  }
+
+  /**
+   * Partitions the sites after any view of a switch. One site must serve, unless the partition has
+   * lost the view that hands over. No protocol can avoid that case (X1).
+   */
+  public void switchIntoPartitions() {
+    for (int i = 0; i < PARTITIONS; i++) {
+      switchIntoPartition();
+    }
+  }
+
+  private void switchIntoPartition() {
+    sim.require(this::isSteady);
+    Site target = sites.other(active());
+    sim.require(() -> sim.watchdog().switchTo(target));
+    for (int views = random.below(VIEWS_OF_SWITCH); views > 0; views--) {
+      long version = sim.watchdog().view().version();
+      while (sim.watchdog().view().version() == version && !isSteady()) {
+        sim.runFor(FINE_STEP_NS);
+      }
+    }
+    // One direction fails first, so that a view can still be granted, and then lost.
+    Site first = random.oneOf(sites.all());
+    for (Site site : List.of(first, sites.other(first))) {
+      sim.runFor(random.about(MEAN_PAUSE_NS / 8));
+      forEachLinkFrom(site, (from, to) -> sim.network().cut(from, to, true));
+    }
+    sim.runFor(RunParameters.TAKEOVER_TIMEOUT_NS);
+    if (sim.await(() -> sim.processes().stream().anyMatch(this::leadsItsSite), PARTITION_NS)) {
+      sim.count("partitioned switches that serve");
+    } else if (isHandoverLost()) {
+      sim.count("lost handovers");
+    } else {
+      throw new Violation("one-site-serves", "no site serves in " + sim.watchdog().view());
+    }
+    forEachLink(sim.network()::reconnect);
+    sim.require(this::isSteady);
+    sim.requireRecovery();
+  }
+
+  private boolean leadsItsSite(SimNode node) {
+    return node.isUp()
+        && node.protocol().isSequencing()
+        && sites.of(node.id()).membersIn(node.protocol().view())
+            == node.protocol().view().members().size()
+        && node.protocol().committed() == node.disk().last();
+  }
+
+  /** Returns whether the newest view's members are beyond the partition, and none has that view. */
+  private boolean isHandoverLost() {
+    View view = sim.watchdog().view();
+    return view.members().stream()
+        .allMatch(
+            member ->
+                !sim.watchdog().isIn(sites.of(member.nodeId()))
+                    && sim.processOf(member).protocol().view().version() < view.version());
+  }
+
+  private boolean isSteady() {
+    return sim.watchdog().register().metadata().siteState().equals(SiteState.STEADY);
   }
 
   /** Loses a site a few times, often at some step of a switch. */
