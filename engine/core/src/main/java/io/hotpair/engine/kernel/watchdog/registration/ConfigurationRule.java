@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.watchdog.registration;
 
+import io.hotpair.engine.kernel.model.Ballot;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.StorageIdentity;
@@ -13,6 +14,7 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Checks a process's settings against the cluster configuration (I4). */
 public final class ConfigurationRule {
@@ -46,19 +48,35 @@ public final class ConfigurationRule {
   private boolean isChangedByAll(
       RegistrationRequest request, View view, List<RegistrationRequest> rejected) {
     for (NodeWatch node : nodes.all()) {
-      boolean agrees =
-          node.nodeId() == request.nodeId()
-              || rejected.stream()
-                  .anyMatch(
-                      other ->
-                          other.nodeId() == node.nodeId()
-                              && other.configuration().equals(request.configuration()));
+      RegistrationRequest agreeing =
+          Stream.concat(Stream.of(request), rejected.stream())
+              .filter(other -> other.nodeId() == node.nodeId())
+              .filter(other -> other.configuration().equals(request.configuration()))
+              .findFirst()
+              .orElse(null);
       boolean isNeeded = view.version() == 0 || view.incarnationOf(node.nodeId()) != 0;
-      if (node.isPresent() || (isNeeded && !agrees)) {
+      boolean objects =
+          agreeing == null
+              ? isNeeded || node.isPresent()
+              : node.isPresent() && !isRegisteringAgain(node, agreeing, view);
+      if (objects) {
         return false;
       }
     }
     return true;
+  }
+
+  /**
+   * Returns whether a request comes from the running process, which an earlier watchdog has
+   * registered (W1). That watchdog may have accepted the new values just before the takeover.
+   */
+  private boolean isRegisteringAgain(NodeWatch node, RegistrationRequest request, View view) {
+    long incarnation = node.report().incarnation();
+    StorageIdentity running = register.metadata().storage(new Member(node.nodeId(), incarnation));
+    return incarnation < Ballot.base(register.id())
+        && !view.names(node.nodeId(), incarnation)
+        && running != null
+        && running.isSameDirectoryAs(request.storage());
   }
 
   /**
