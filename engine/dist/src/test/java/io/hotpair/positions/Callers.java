@@ -3,7 +3,7 @@ package io.hotpair.positions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.internal.text.JsonReader;
+import io.hotpair.engine.process.JsonReader;
 import io.hotpair.positions.Application.Reply;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.engine.replica.PairHarness.field;
 import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -10,7 +11,6 @@ import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.EventLog;
-import io.hotpair.engine.internal.text.JsonReader;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.testing.AnswerCounter;
 import java.io.IOException;
@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.agrona.CloseHelper;
@@ -83,14 +82,14 @@ class DivergenceTest {
       assertEquals(null, failures.get(primary));
       assertEquals(ReplicaRole.PRIMARY, replicas[primary].role());
       CloseHelper.closeAll(opened);
-      Map<String, Object> found = divergences(hot).get(0);
+      String found = divergences(hot).get(0);
       checkEvidence(found, primary);
-      assertEquals(found.get("sequence"), divergedAt.get(hot));
+      assertEquals(Long.valueOf(field(found, "sequence")), divergedAt.get(hot));
       // The standby's last heartbeat lets the primary detect the same divergence.
-      List<Map<String, Object>> seen = divergences(primary);
+      List<String> seen = divergences(primary);
       checkEvidence(
           seen.stream()
-              .filter(event -> event.get("sequence").equals(found.get("sequence")))
+              .filter(event -> field(event, "sequence").equals(field(found, "sequence")))
               .findFirst()
               .orElseThrow(() -> new AssertionError(found + " not in " + seen)),
           hot);
@@ -103,21 +102,20 @@ class DivergenceTest {
    * Checks that the first digest after the divergence detected it, and that the event gives the
    * range to search.
    */
-  private static void checkEvidence(Map<String, Object> event, int peerId) {
-    long sequence = (Long) event.get("sequence");
-    long agreed = (Long) event.get("agreedSequence");
+  private static void checkEvidence(String event, int peerId) {
+    long sequence = Long.parseLong(field(event, "sequence"));
+    long agreed = Long.parseLong(field(event, "agreedSequence"));
     assertEquals(0, sequence % DIGEST_INTERVAL);
-    assertTrue(sequence >= CLOCK_READ_AT, event.toString());
-    assertTrue(sequence <= OFFERED + WINDOW, event.toString());
-    assertTrue(agreed < sequence && agreed <= CLOCK_READ_AT + WINDOW, event.toString());
-    assertEquals((long) peerId, event.get("peer"));
-    assertNotEquals(event.get("ownDigest"), event.get("peerDigest"));
+    assertTrue(sequence >= CLOCK_READ_AT, event);
+    assertTrue(sequence <= OFFERED + WINDOW, event);
+    assertTrue(agreed < sequence && agreed <= CLOCK_READ_AT + WINDOW, event);
+    assertEquals(String.valueOf(peerId), field(event, "peer"));
+    assertNotEquals(field(event, "ownDigest"), field(event, "peerDigest"));
   }
 
-  private List<Map<String, Object>> divergences(int nodeId) throws IOException {
+  private List<String> divergences(int nodeId) throws IOException {
     return Files.readAllLines(log(nodeId)).stream()
-        .map(JsonReader::object)
-        .filter(event -> event.get("event").equals("divergence"))
+        .filter(event -> field(event, "event").equals("divergence"))
         .toList();
   }
 

@@ -11,7 +11,6 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.host.PortSearch;
-import io.hotpair.engine.internal.text.JsonReader;
 import io.hotpair.engine.internal.watchdog.RunningWatchdog;
 import io.hotpair.engine.internal.watchdog.WatchdogSettings;
 import io.hotpair.engine.protocol.View;
@@ -32,6 +31,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
@@ -312,6 +313,13 @@ public final class PairHarness implements AutoCloseable {
         .reduce("", (before, line) -> line);
   }
 
+  /** Returns a field of an event that has it. The value must be a number or a single word. */
+  static String field(String event, String name) {
+    Matcher value = Pattern.compile("\"" + name + "\":\"?([-\\w]+)").matcher(event);
+    assertTrue(value.find(), () -> "no " + name + " in " + event);
+    return value.group(1);
+  }
+
   /**
    * Returns a numeric field of a node's latest event with this name, or 0 if there is no such event
    * yet.
@@ -319,7 +327,7 @@ public final class PairHarness implements AutoCloseable {
   long lastNumber(int nodeId, String event, String field) {
     try {
       String last = last(nodeId, event);
-      return last.isEmpty() ? 0 : (Long) JsonReader.object(last).get(field);
+      return last.isEmpty() ? 0 : Long.parseLong(field(last, field));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -4,7 +4,7 @@ import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.internal.text.JsonReader;
+import io.hotpair.engine.process.JsonReader;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.testing.EmptySnapshots;
 import io.hotpair.testing.TestTimeouts;

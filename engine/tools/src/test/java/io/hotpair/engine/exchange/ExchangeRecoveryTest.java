@@ -23,7 +23,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.exchange.ExchangeGateway.Client;
 import io.hotpair.engine.internal.host.KeyFile;
-import io.hotpair.engine.internal.text.JsonReader;
+import io.hotpair.engine.process.JsonReader;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.replica.ReplicaContext;

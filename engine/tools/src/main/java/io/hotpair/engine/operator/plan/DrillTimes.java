@@ -1,6 +1,6 @@
 package io.hotpair.engine.operator.plan;
 
-import io.hotpair.engine.internal.text.JsonReader;
+import io.hotpair.engine.process.JsonReader;
 import java.util.List;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package io.hotpair.engine.process.eventlog;
 
 import io.hotpair.engine.events.EventLog;
-import io.hotpair.engine.internal.text.JsonReader;
+import io.hotpair.engine.process.JsonReader;
 import java.io.ByteArrayOutputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.hotpair.engine.process.loading;
 
-import io.hotpair.engine.internal.text.JsonReader;
 import io.hotpair.engine.internal.text.JsonText;
 import io.hotpair.engine.internal.text.ServiceCodec;
+import io.hotpair.engine.process.JsonReader;
 import io.hotpair.engine.service.MessageDescriber;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;

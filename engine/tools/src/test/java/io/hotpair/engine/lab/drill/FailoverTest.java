@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.internal.text.JsonReader;
+import io.hotpair.engine.process.JsonReader;
 import io.hotpair.engine.process.eventlog.LoggedEvent;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.cli.CommandRun;
-import io.hotpair.engine.internal.text.JsonReader;
+import io.hotpair.engine.process.JsonReader;
 import io.hotpair.engine.process.loading.ServiceJar;
 import io.hotpair.engine.process.loading.ServiceKind;
 import io.hotpair.engine.replica.PairHarness;

@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
-import io.hotpair.engine.internal.text.JsonReader;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.CloseRecord;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.kernel.state.RecordPlayer;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
+import io.hotpair.engine.process.JsonReader;
 import io.hotpair.engine.replay.JournalMaker;
 import io.hotpair.engine.replay.JournalReplay;
 import io.hotpair.engine.service.CloseReason;

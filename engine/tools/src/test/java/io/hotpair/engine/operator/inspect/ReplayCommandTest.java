@@ -3,8 +3,8 @@ package io.hotpair.engine.operator.inspect;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.internal.text.JsonReader;
 import io.hotpair.engine.kv.KeyValueCommands;
+import io.hotpair.engine.process.JsonReader;
 import io.hotpair.engine.replay.JournalMaker;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static io.hotpair.testing.TextAssertions.assertContains;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.hotpair.engine.internal.text.JsonReader;
 import io.hotpair.engine.internal.text.ServiceCodec;
+import io.hotpair.engine.process.JsonReader;
 import io.hotpair.engine.process.standalone.Effects;
 import io.hotpair.engine.service.MessageDescriber;
 import java.io.IOException;

@@ -1,8 +1,10 @@
-package io.hotpair.engine.internal.text;
+package io.hotpair.engine.process;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.hotpair.engine.internal.text.JsonText;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -37,21 +39,32 @@ class JsonReaderTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"", "{", "{\"a\":}", "{\"a\":1", "{\"a\" 1}", "[1]", "{} x", "{\"a\":tru}"})
+      strings = {
+        "",
+        "{",
+        "{\"a\":}",
+        "{\"a\":1",
+        "{\"a\" 1}",
+        "[1]",
+        "{} x",
+        "{\"a\":tru}",
+        "{} {}",
+        "{\"a\":[1",
+        "{\"a\":9223372036854775808}"
+      })
   void shouldRefuseWhatIsNoObject(String text) {
     assertThrows(IllegalArgumentException.class, () -> JsonReader.object(text));
   }
 
   @Test
   void shouldNameThePositionOfABadEscape() {
-    assertEquals("not JSON, at character 8: unexpected '-'", refusal("{\"a\":\"\\u-123\"}"));
+    assertContains(refusal("{\"a\":\"\\u-123\"}"), "not JSON, at character 9: ", "'-'");
   }
 
   @Test
   void shouldRefuseDeepNestingInsteadOfOverflowingTheStack() {
-    assertEquals(
-        "not JSON, at character 69: values are nested more than 64 deep",
-        refusal("{\"a\":" + "[".repeat(100_000)));
+    assertContains(
+        refusal("{\"a\":" + "[".repeat(100_000)), "not JSON, at character 69: ", "nesting depth");
   }
 
   private static String refusal(String text) {
