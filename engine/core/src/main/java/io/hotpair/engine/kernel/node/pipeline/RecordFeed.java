@@ -76,8 +76,8 @@ final class RecordFeed {
       if (!isNext(viewEpoch, batch, NOT_AN_EPOCH_START)) {
         continue;
       }
-      if (SessionIds.isRemote(
-          batch.sessionId())) { // links and in-process clients need a callback per record
+      // Links and in-process clients need a callback per record.
+      if (SessionIds.isRemote(batch.sessionId())) {
         batch.extendToRun((int) ring.freeForRecords(), ring.maxLengthInRun());
       }
       if (!take(batch)) {

@@ -200,8 +200,11 @@ public final class BlockerTexts {
               + " on the watchdog's host. With a backup, all operations committed after it are LOST.",
           nodes(AwaitedNode.ids(accept.nodes())));
     }
-    if (remedy instanceof Remedy.PromoteInactiveSite) {
-      return "That node is in the inactive site. Keep it running, and run 'hotpair promote' on the watchdog's host. Its plan names the last record that survives. Any later operation is LOST.";
+    if (remedy instanceof Remedy.PromoteInactiveSite promote) {
+      return format(
+          "Node %d is in the inactive site. Keep it running, and run 'hotpair promote' on the"
+              + " watchdog's host. The plan names the last surviving record. Any later operation is LOST.",
+          promote.nodeId());
     }
     if (remedy instanceof Remedy.ForcePromotion) {
       return "As a last resort, which can LOSE committed operations, run 'hotpair promote' on the"

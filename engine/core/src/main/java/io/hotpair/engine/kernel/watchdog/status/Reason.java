@@ -145,7 +145,7 @@ public sealed interface Reason {
     @Override
     public List<Remedy> otherRemedies() {
       return isWitnessInactive
-          ? List.of(new Remedy.PromoteInactiveSite())
+          ? List.of(new Remedy.PromoteInactiveSite(witnessId))
           : List.of(new Remedy.RestoreDirectory(witnessId), new Remedy.ForcePromotion());
     }
   }

@@ -44,7 +44,7 @@ public sealed interface Remedy {
   }
 
   /** Make the inactive site active, because it has records that the active site has lost (X2). */
-  record PromoteInactiveSite() implements Remedy {
+  record PromoteInactiveSite(int nodeId) implements Remedy {
     @Override
     public boolean mayLoseData() {
       return true;

@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 public final class SiteChanges {
   private static final long MS = 1_000_000;
   private static final long MEAN_PAUSE_NS = 40 * MS;
-  private static final long FINE_STEP_NS = MS / 10;
   private static final int PARTITIONS = 3;
 
   /** The views of a switch: its beginning, two admissions, the move, the drop and the takeover. */
@@ -108,9 +107,7 @@ public final class SiteChanges {
     sim.require(() -> sim.watchdog().switchTo(target));
     for (int views = random.below(VIEWS_OF_SWITCH); views > 0; views--) {
       long version = sim.watchdog().view().version();
-      while (sim.watchdog().view().version() == version && !isSteady()) {
-        sim.runFor(FINE_STEP_NS);
-      }
+      sim.require(() -> sim.watchdog().view().version() != version || isSteady());
     }
     // One direction fails first, so that a view can still be granted, and then lost.
     Site first = random.oneOf(sites.all());
