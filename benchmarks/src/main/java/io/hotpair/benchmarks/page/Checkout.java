@@ -49,6 +49,14 @@ public final class Checkout {
   public List<Section> measure(
       Set<Section> sections, Profile profile, Inputs inputs, PrintWriter out) throws IOException {
     Origin origin = Origin.of(home);
+    List<Section> possible =
+        sections.stream()
+            .filter(each -> each != Section.RECORDED || inputs.orders().isPresent())
+            .toList();
+    if (possible.isEmpty() && !sections.isEmpty()) {
+      throw new CommandException(
+          "only the section 'recorded' is to be measured, and it needs --orders");
+    }
     Set<Section> kept = EnumSet.allOf(Section.class);
     kept.removeAll(sections);
     requireOrigin(origin, store.read(kept));
@@ -59,7 +67,7 @@ public final class Checkout {
     write();
     SectionRunner runner = new SectionRunner(home, profile, inputs, out);
     List<Section> failed = new ArrayList<>();
-    for (Section section : sections) {
+    for (Section section : possible) {
       if (!Origin.of(home).equals(origin)) {
         throw new CommandException(
             "the code changed during the run, so the remaining sections were not measured. Undo"

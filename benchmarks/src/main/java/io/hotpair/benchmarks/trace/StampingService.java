@@ -1,5 +1,6 @@
 package io.hotpair.benchmarks.trace;
 
+import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.node.ports.StageObserver.Stage;
 import io.hotpair.engine.service.CloseReason;
@@ -35,7 +36,7 @@ final class StampingService implements ReplicatedService, StageObserver {
   public void on(Stage stage, long sessionId, long clientSequence, long sequence) {
     if (stage == Stage.ACKED) {
       onAcked(sequence);
-    } else if (sessionId > 0 && Stamps.isSampled(clientSequence)) {
+    } else if (SessionIds.isRemote(sessionId) && Stamps.isSampled(clientSequence)) {
       stamps.stamp(point(stage), clientSequence);
       if (stage == Stage.RECEIVED && tail - head < UNACKED) {
         numbers[tail & UNACKED - 1] = clientSequence;

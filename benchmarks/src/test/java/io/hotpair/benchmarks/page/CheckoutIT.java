@@ -88,6 +88,19 @@ class CheckoutIT {
     assertFalse(stored.contains("/private/"), stored);
   }
 
+  @Test
+  void shouldNotCheckTheGeneratedOrdersWithThemselves() throws IOException {
+    Inputs none = new Inputs(Optional.empty(), Optional.empty());
+    PrintWriter out = new PrintWriter(Writer.nullWriter());
+    assertThrows(
+        CommandException.class,
+        () -> checkout.measure(Set.of(Section.RECORDED), Profile.SHORT, none, out));
+
+    checkout.measure(Set.of(Section.RECORDED, Section.IDLE), Profile.SHORT, none, out);
+    assertTrue(checkout.unfinished().contains(Section.RECORDED));
+    assertFalse(checkout.unfinished().contains(Section.IDLE));
+  }
+
   private List<Section> measure(Section section) throws IOException {
     Inputs inputs = new Inputs(Optional.of(Path.of("/private/orders.csv")), Optional.empty());
     return checkout.measure(
