@@ -15,6 +15,11 @@ public final class RecordNumbers {
     return record.clientSequence();
   }
 
+  /** Like {@link #timerId}, for a record in a journal. */
+  public static long storedTimerId(RecordFields record) {
+    return record.clientSequence();
+  }
+
   /** Returns the version of the view for which an EPOCH_START record was made. */
   public static long viewVersion(Operation record) {
     return record.clientSequence();

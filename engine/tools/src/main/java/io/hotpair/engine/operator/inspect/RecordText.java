@@ -6,6 +6,7 @@ import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.state.LinkMove;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.NameRequest;
+import io.hotpair.engine.kernel.state.RecordNumbers;
 import io.hotpair.engine.kernel.state.RulesRecord;
 import io.hotpair.engine.kernel.state.WindowField;
 import io.hotpair.engine.process.loading.HexCodec;
@@ -207,7 +208,7 @@ final class RecordText {
             .put("holderId", request.holderId());
       }
       case LINK_MOVE -> {
-        LinkMove move = LinkMove.decode(record.clientSequence(), buffer, at);
+        LinkMove move = LinkMove.decode(RecordNumbers.storedLinkPosition(record), buffer, at);
         json.put("formerNumber", move.formerNumber())
             .put("outputEpoch", move.epoch())
             .put("sourceCluster", ClusterId.text(move.clusterId()));

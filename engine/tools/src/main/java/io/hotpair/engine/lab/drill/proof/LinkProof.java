@@ -2,6 +2,7 @@ package io.hotpair.engine.lab.drill.proof;
 
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.kernel.state.LinkSession;
+import io.hotpair.engine.kernel.state.RecordNumbers;
 import io.hotpair.engine.operator.inspect.Records;
 import io.hotpair.journal.directory.JournalReader;
 import io.hotpair.journal.record.OutputRecord;
@@ -69,7 +70,7 @@ public final class LinkProof implements OutputSink {
       return; // The first problem is enough to locate the cause.
     }
     String where = "record " + record.sequence();
-    long number = record.clientSequence();
+    long number = RecordNumbers.storedLinkPosition(record);
     if (number != expected) {
       problems.add(where + " is output " + number + ", but " + expected + " was expected");
     } else if (number > published.size()) {

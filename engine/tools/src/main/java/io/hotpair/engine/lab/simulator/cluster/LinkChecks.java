@@ -5,6 +5,7 @@ import io.hotpair.engine.kernel.node.links.LinkPlan;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.state.LinkMove;
 import io.hotpair.engine.kernel.state.LinkSession;
+import io.hotpair.engine.kernel.state.RecordNumbers;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.network.Frame;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
@@ -72,7 +73,7 @@ final class LinkChecks {
     if (record.sessionId() != SESSION_ID || !(isOutput || record.kind() == RecordKind.LINK_MOVE)) {
       return null;
     }
-    long number = record.clientSequence();
+    long number = RecordNumbers.storedLinkPosition(record);
     int at = record.payloadOffset();
     return isOutput
         ? new Step(sequence, number, Forwarded.decode(bytes, at), null)

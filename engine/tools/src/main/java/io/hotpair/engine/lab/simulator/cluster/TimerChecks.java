@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
+import io.hotpair.engine.kernel.state.RecordNumbers;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.service.SimTimers;
 import io.hotpair.journal.record.RecordFlyweight;
@@ -31,7 +32,9 @@ final class TimerChecks {
     timestamps.addLong(record.timestampNs());
     operations.addLong(before + (record.kind() == RecordKind.OPERATION ? 1 : 0));
     long scheduledAt =
-        record.kind() == RecordKind.TIMER ? SimTimers.scheduledAt(record.clientSequence()) : 0;
+        record.kind() == RecordKind.TIMER
+            ? SimTimers.scheduledAt(RecordNumbers.storedTimerId(record))
+            : 0;
     // Too many have overtaken the timer if this operation already followed its deadline.
     int index = Collections.binarySearch(operations, before - MAX_OVERTAKING);
     if (scheduledAt > 0
