@@ -17,6 +17,7 @@ final class EmbedSample {
   static long run(Settings settings, int operations) {
     AtomicLong tally = new AtomicLong();
     AtomicLong settled = new AtomicLong();
+    AtomicLong dropped = new AtomicLong();
     InProcessAnswers answers =
         new InProcessAnswers() {
           @Override
@@ -28,7 +29,7 @@ final class EmbedSample {
 
           @Override
           public void onDropped(long clientSequence) {
-            settled.incrementAndGet(); // not applied
+            dropped.incrementAndGet(); // not applied, so offer it again
           }
 
           @Override
@@ -40,7 +41,11 @@ final class EmbedSample {
         new ReplicaContext().settings(settings).serviceFactory(TallyService::new);
     try (Replica replica = Replica.launch(context)) {
       InProcessIngress ingress = replica.ingress(answers);
-      for (int offered = 0; offered < operations && replica.isRunning(); ) {
+      for (long offered = 0; settled.get() < operations && replica.isRunning(); ) {
+        if (offered - dropped.get() == operations) {
+          Thread.onSpinWait();
+          continue;
+        }
         switch (ingress.tryClaim(Long.BYTES)) {
           case InProcessIngress.CLAIMED -> {
             ingress.buffer().putLong(ingress.offset(), 1);
@@ -51,9 +56,6 @@ final class EmbedSample {
           case InProcessIngress.NOT_PRIMARY -> LockSupport.parkNanos(1_000_000);
           default -> throw new IllegalStateException();
         }
-      }
-      while (settled.get() < operations && replica.isRunning()) {
-        Thread.onSpinWait();
       }
       return tally.get();
     }
