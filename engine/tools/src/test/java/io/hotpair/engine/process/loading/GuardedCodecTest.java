@@ -59,6 +59,11 @@ class GuardedCodecTest {
   }
 
   @Test
+  void shouldEscapeTheControlCharactersThatADescriberHasLeftInAString() {
+    assertEquals("{\"symbol\":\"AB\\u0000\\u0009\"}", describe(codec, "{\"symbol\":\"AB\0\t\"}"));
+  }
+
+  @Test
   void shouldShowTheBytesInsteadOfBadJson() {
     for (String value : List.of("", "01", "+1", "1.", "1 2", "NaN", "\"", "1}{", "1,", "tr ue")) {
       String bad = "{\"a\":" + value + "}";
