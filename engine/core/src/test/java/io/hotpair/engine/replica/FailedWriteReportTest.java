@@ -65,7 +65,10 @@ class FailedWriteReportTest {
   void shouldDistrustTheBootIdAfterTheVolumeWasLost() throws IOException {
     Path segments = pair.journal(primary).resolve("segments");
     Path unmounted = Files.move(segments, directory.resolve("unmounted"));
+    // The node would create a missing directory again.
+    Files.createFile(segments);
     assertInstanceOf(JournalException.class, offerUntilThePrimaryStops());
+    Files.delete(segments);
     Files.move(unmounted, segments);
     Files.deleteIfExists(pair.journal(primary).resolve(WriteErrors.FILE_NAME));
 
