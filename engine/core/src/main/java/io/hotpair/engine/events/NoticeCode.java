@@ -137,7 +137,8 @@ public enum NoticeCode {
       "Restore the newest copy of the directory that the notice names, and restart that "
           + "node. As a last resort, run `hotpair promote` on the watchdog's host: committed "
           + "operations that the promoted node lacks are LOST. If the notice names a node of the "
-          + "inactive site, do not restart that node, but run `hotpair promote`."),
+          + "inactive site, start that node if it is down, and run `hotpair promote`. Do not restart "
+          + "the watchdog before that, because only it remembers the missing commits."),
   REGISTER_MISSING(
       "The watchdog has no register, and no node has answered it. If the cluster has no"
           + " other watchdog, the process exits with this error.",

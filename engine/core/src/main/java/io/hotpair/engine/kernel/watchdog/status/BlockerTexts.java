@@ -202,8 +202,9 @@ public final class BlockerTexts {
     }
     if (remedy instanceof Remedy.PromoteInactiveSite promote) {
       return format(
-          "Node %d is in the inactive site. Keep it running, and run 'hotpair promote' on the"
-              + " watchdog's host. The plan names the last surviving record. Any later operation is LOST.",
+          "Node %d is in the inactive site. Start it if it is down, and then run 'hotpair promote' on"
+              + " the watchdog's host. The plan names the last surviving record, and any later operation"
+              + " is LOST. Do not restart this watchdog before that.",
           promote.nodeId());
     }
     if (remedy instanceof Remedy.ForcePromotion) {
