@@ -20,6 +20,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -116,6 +117,14 @@ class SimulationTest {
     assertTrue(switches.count("reversed site switches") >= 10, switches::summary);
     SimulationReport losses = run(RunKind.SITE_LOSS, QUICK_SEEDS, 1);
     assertTrue(losses.count("journals set aside") >= QUICK_SEEDS, losses::summary);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SITE_SWITCH", "SITE_LOSS"})
+  @Tag("slow")
+  @Tag("optimized")
+  void shouldPassRunsOfSitesWithAStandbyWatchdog(RunKind kind) {
+    run(kind, 2 * QUICK_SEEDS, 2);
   }
 
   @Test

@@ -20,6 +20,7 @@ import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -102,7 +103,10 @@ public final class Recoveries {
       List<SimWatchdog> left = sim.watchdogs().stream().filter(each -> !each.isIn(lost)).toList();
       promote(
           random.oneOf(nodes.stream().filter(node -> !lost.has(node.id())).toList()),
-          left.contains(sim.watchdog()) ? sim.watchdog() : random.oneOf(left));
+          left.stream()
+              .filter(each -> each.isUp() && each.protocol().state().isActive())
+              .max(Comparator.comparingLong(each -> each.view().version()))
+              .orElseGet(() -> random.oneOf(left)));
     }
   }
 
