@@ -11,6 +11,7 @@ import io.hotpair.engine.kernel.model.LastSeen;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.watchdog.status.OperatorDecision;
 import io.hotpair.engine.protocol.View;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests missing, emptied, cloned and restored directories, and duplicate node ids. */
@@ -170,6 +171,32 @@ class DirectoryChecksTest {
     site.run(2 * SECOND);
     assertTrue(site.isWhole(), site.events.toString());
     assertEquals(next, site.register.metadata().configuration());
+  }
+
+  @Test
+  void shouldNotAdmitANodeThatHasMissedAChangeOfTheSettings() {
+    for (boolean isTakenOver : List.of(false, true)) {
+      FakeSite site = FakeSite.whole(2);
+      FakeProcess missed = site.node(1);
+      site.kill(1);
+      site.run(SECOND);
+      site.kill(0);
+      site.start(0).configuration = new ClusterConfiguration(4096, 64, 64);
+      site.run(2 * SECOND);
+      assertTrue(site.node(0).isPrimary(), site.events.toString());
+
+      missed.isRunning = true;
+      if (isTakenOver) {
+        site.register = site.register.lost();
+        site.startWatchdog();
+      }
+      site.run(SECOND);
+      site.watchdog.onClaim(missed.request().as(isTakenOver ? 0 : missed.incarnation), site.nowNs);
+      site.run(SECOND);
+
+      assertEquals(1, site.view().members().size(), site.events.toString());
+      assertTrue(missed.refusal.contains("hotpair.operation.max.length=512"), missed.refusal);
+    }
   }
 
   @Test

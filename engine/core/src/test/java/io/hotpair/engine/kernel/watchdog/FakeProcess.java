@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.watchdog;
 
+import io.hotpair.engine.kernel.model.Ballot;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.Position;
@@ -66,7 +67,7 @@ public final class FakeProcess {
 
   void onWelcome(RegistrationResponse answer) {
     refusal = answer.reason();
-    if (answer.isAccepted() && incarnation == 0) {
+    if (answer.isAccepted() && (incarnation == 0 || mustRegisterAgain())) {
       incarnation = answer.incarnation();
       directory.lastIncarnation = incarnation;
       directory.clusterId = answer.clusterId();
@@ -113,6 +114,11 @@ public final class FakeProcess {
     // As on the wire, the response does not contain the end of the journal.
     RegistrationRequest self = request().as(incarnation).withJournal(Position.START);
     return new Promise(self, directory.registerId, silentNs, directory.kept, directory.newcomer);
+  }
+
+  /** Returns whether an earlier watchdog has registered this process, which is no member (W1). */
+  boolean mustRegisterAgain() {
+    return !isObserver && !isMember() && incarnation < Ballot.base(directory.registerId);
   }
 
   boolean isMember() {

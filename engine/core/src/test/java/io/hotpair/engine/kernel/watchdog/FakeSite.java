@@ -199,6 +199,9 @@ public final class FakeSite {
       }
       return;
     }
+    if (process.mustRegisterAgain() && process.view.equals(view())) {
+      watchdog.onClaim(process.request(), nowNs);
+    }
     watchdog.onHeartbeat(process.report(report, nowNs), nowNs);
     if (nowNs % ASK_INTERVAL_NS == 0) {
       watchdog.onSpeaks(

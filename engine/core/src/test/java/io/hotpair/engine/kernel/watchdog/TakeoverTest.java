@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.Ballot;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
-import io.hotpair.engine.kernel.model.ClusterMetadata;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.watchdog.status.OperatorDecision;
@@ -64,35 +63,6 @@ class TakeoverTest {
     site.run(SECOND);
     assertTrue(site.isWhole(), site.events.toString());
     assertGoesOnWithout(site, site.view().primaryId());
-  }
-
-  @Test
-  void shouldFinishAChangeOfTheConfigurationThatATakeoverHasInterrupted() {
-    FakeSite site = FakeSite.whole(2);
-    site.killAll();
-    ClusterConfiguration next = new ClusterConfiguration(512, 32, 64);
-    FakeProcess late = site.start(1);
-    late.configuration = next;
-    site.run(SECOND);
-    FakeProcess early = site.start(0);
-    early.configuration = next;
-    site.watchdog.onClaim(early.request(), site.nowNs);
-    assertTrue(early.incarnation > 0 && late.incarnation == 0);
-
-    loseRegister(site);
-    for (int i = 0; i < 10_000 && !site.watchdog.state().isActive(); i++) {
-      site.run(MS / 10);
-    }
-    // The promises were sent before the registration, so the takeover adopts the old values.
-    ClusterMetadata metadata = site.register.metadata();
-    site.register.keep(metadata.with(metadata.lastIncarnation(), FakeProcess.TERMS));
-    site.run(SECOND);
-    assertEquals(0, late.incarnation, "the running node may have the old values");
-    site.watchdog.onClaim(early.request(), site.nowNs); // it registers again (W1)
-    site.run(SECOND);
-
-    assertEquals(next, site.register.metadata().configuration());
-    assertTrue(late.incarnation > 0, site.events.toString());
   }
 
   @Test

@@ -19,7 +19,7 @@ public record RegistrationRule(
   /**
    * Judges a response that is addressed to this process.
    *
-   * @throws ReplacedProcessException if another process has become this node.
+   * @throws ReplacedProcessException if the watchdog no longer accepts this process.
    */
   public Verdict judge(RegistrationResponse response) {
     boolean isFollowed =

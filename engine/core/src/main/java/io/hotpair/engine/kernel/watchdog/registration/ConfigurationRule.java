@@ -1,6 +1,5 @@
 package io.hotpair.engine.kernel.watchdog.registration;
 
-import io.hotpair.engine.kernel.model.Ballot;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.StorageIdentity;
@@ -14,7 +13,6 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Checks a process's settings against the cluster configuration (I4). */
 public final class ConfigurationRule {
@@ -26,6 +24,12 @@ public final class ConfigurationRule {
     this.nodes = nodes;
   }
 
+  /** Returns whether a process has other values than those in force. */
+  boolean differs(RegistrationRequest request) {
+    ClusterConfiguration inForce = register.metadata().configuration();
+    return inForce != null && !request.configuration().equals(inForce);
+  }
+
   /**
    * Returns why a process's settings are rejected, or null if they are accepted. The cluster
    * configuration can change only while no node is running, and only after every member has asked
@@ -34,49 +38,41 @@ public final class ConfigurationRule {
    * old length.
    */
   String objection(RegistrationRequest request, View view, List<RegistrationRequest> rejected) {
-    ClusterConfiguration inForce = register.metadata().configuration();
-    if (inForce == null || request.configuration().equals(inForce)) {
+    if (!differs(request)) {
       return null;
     }
-    boolean canChange =
-        request.configuration().operationMaxLength() >= inForce.operationMaxLength();
-    return canChange && isChangedByAll(request, view, rejected)
-        ? null
-        : RejectionTexts.otherConfiguration(request, inForce, canChange);
+    return canChange(request) && isChangedByAll(request, view, rejected) ? null : describe(request);
+  }
+
+  /** Returns how a process's values differ from those in force, and the remedy. */
+  String describe(RegistrationRequest request) {
+    return RejectionTexts.otherConfiguration(
+        request, register.metadata().configuration(), canChange(request));
+  }
+
+  private boolean canChange(RegistrationRequest request) {
+    return request.configuration().operationMaxLength()
+        >= register.metadata().configuration().operationMaxLength();
   }
 
   private boolean isChangedByAll(
       RegistrationRequest request, View view, List<RegistrationRequest> rejected) {
     for (NodeWatch node : nodes.all()) {
-      RegistrationRequest agreeing =
-          Stream.concat(Stream.of(request), rejected.stream())
-              .filter(other -> other.nodeId() == node.nodeId())
-              .filter(other -> other.configuration().equals(request.configuration()))
-              .findFirst()
-              .orElse(null);
-      boolean isNeeded = view.version() == 0 || view.incarnationOf(node.nodeId()) != 0;
-      boolean objects =
-          agreeing == null
-              ? isNeeded || node.isPresent()
-              : node.isPresent() && !isRegisteringAgain(node, agreeing, view);
-      if (objects) {
+      boolean agrees =
+          node.nodeId() == request.nodeId()
+              || rejected.stream()
+                  .anyMatch(
+                      other ->
+                          other.nodeId() == node.nodeId()
+                              && other.configuration().equals(request.configuration()));
+      boolean isNeeded =
+          view.version() == 0
+              || FormerMembers.neededAs(node.nodeId(), view, register.former()) != null;
+      if (node.isPresent() || (isNeeded && !agrees)) {
         return false;
       }
     }
     return true;
-  }
-
-  /**
-   * Returns whether a request comes from the running process, which an earlier watchdog has
-   * registered (W1). That watchdog may have accepted the new values just before the takeover.
-   */
-  private boolean isRegisteringAgain(NodeWatch node, RegistrationRequest request, View view) {
-    long incarnation = node.report().incarnation();
-    StorageIdentity running = register.metadata().storage(new Member(node.nodeId(), incarnation));
-    return incarnation < Ballot.base(register.id())
-        && !view.names(node.nodeId(), incarnation)
-        && running != null
-        && running.isSameDirectoryAs(request.storage());
   }
 
   /**

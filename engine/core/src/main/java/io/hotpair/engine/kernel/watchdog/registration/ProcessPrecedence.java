@@ -46,14 +46,17 @@ public final class ProcessPrecedence {
 
   /**
    * Returns whether the register has no record of a process's directory. This happens if another
-   * register assigned the incarnation, or if the registration was evicted. Without that record, a
+   * register assigned the incarnation, or if the registration was removed. Without that record, a
    * later process could not prove that this process is dead.
    */
   private boolean isUnknown(Member process) {
     ClusterMetadata metadata = register.metadata();
     boolean hasTakenOver = register.id() >>> Integer.SIZE != 0;
     return metadata.storage(process) == null
-        && (hasTakenOver || process.incarnation() < metadata.latestIncarnation(process.nodeId()));
+        && (hasTakenOver
+            || process.incarnation()
+                <= Math.max(
+                    metadata.lastIncarnation(), metadata.latestIncarnation(process.nodeId())));
   }
 
   private boolean isElsewhere(int nodeId, long earlier, long later) {

@@ -126,11 +126,16 @@ public final class Registrar {
   /**
    * Handles a repeated registration request from a process that already has an incarnation. If this
    * register is a copy that lacks the process, the process is added. If a later process has
-   * replaced the sender, the request is rejected. Returns null if no response should be sent.
+   * replaced the sender, or the cluster configuration has changed, the request is rejected. Returns
+   * null if no response should be sent.
    */
   public RegistrationResponse confirm(RegistrationRequest request, View view, long nowNs) {
     ClusterMetadata metadata = register.metadata();
     Member member = new Member(request.nodeId(), request.incarnation());
+    if (configurationRule.differs(request) && !isNeeded(member, view)) {
+      // It was out of reach while the others restarted with new values (I4).
+      return reject(configurationRule.describe(request));
+    }
     // Peers that have seen a later process ignore this process, even if the watchdog has not seen
     // the later one.
     long latest = metadata.latestIncarnation(request.nodeId());
@@ -213,10 +218,15 @@ public final class Registrar {
     assert highest >= view.incarnationOf(request.nodeId())
         : "a new process outranks the member that it follows";
     long incarnation = highest + 1;
+    ProcessRegistration added =
+        new ProcessRegistration(new Member(request.nodeId(), incarnation), request.storage());
+    // A silent process may still run with the old values. Unknown, it can neither join nor start
+    // (I4).
+    boolean isReconfigured = configurationRule.differs(request);
     List<ProcessRegistration> registrations =
-        registrationsWith(
-            new ProcessRegistration(new Member(request.nodeId(), incarnation), request.storage()),
-            view);
+        registrationsWith(added, view).stream()
+            .filter(each -> !isReconfigured || each.equals(added) || isNeeded(each.member(), view))
+            .toList();
     register.keep(
         metadata
             .with(incarnation, request.configuration())

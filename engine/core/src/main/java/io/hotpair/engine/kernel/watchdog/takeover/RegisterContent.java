@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.watchdog.takeover;
 
 import io.hotpair.engine.kernel.model.Ballot;
+import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.ClusterMetadata;
 import io.hotpair.engine.kernel.model.ProcessRegistration;
 import io.hotpair.engine.kernel.model.StoredView;
@@ -31,21 +32,26 @@ public record RegisterContent(
       List<ProcessRegistration> registrations,
       List<Answer> answers,
       int wireVersion) {
+    ClusterMetadata own = register.metadata();
+    boolean isBehind = stored.isAfter(register.kept(register.read()));
+    ClusterConfiguration configuration =
+        isBehind || own.configuration() == null
+            ? ConfigurationRule.adopt(stored, answers)
+            : own.configuration();
     List<ProcessRegistration> all = new ArrayList<>(registrations);
     for (Answer answer : answers) {
       Member process = answer.process();
-      if (process.incarnation() != 0
+      if (!answer.request().configuration().equals(configuration) && !stored.needs(process)) {
+        // While it is unknown, it can neither join nor block a change of the values (I4).
+        all.removeIf(each -> each.member().equals(process));
+      } else if (process.incarnation() != 0
           && all.stream().map(ProcessRegistration::member).noneMatch(process::equals)) {
         all.add(new ProcessRegistration(process, answer.request().storage()));
       }
     }
-    ClusterMetadata own = register.metadata();
-    boolean isBehind = stored.isAfter(register.kept(register.read()));
     return new ClusterMetadata(
         Math.max(own.lastIncarnation(), Ballot.base(ballot)),
-        isBehind || own.configuration() == null
-            ? ConfigurationRule.adopt(stored, answers)
-            : own.configuration(),
+        configuration,
         ProcessRegistration.atMost(ClusterMetadata.MAX_REGISTRATIONS, all, stored::needs),
         ballot,
         isBehind ? stored.forcedNodeId() : own.forcedNodeId(),

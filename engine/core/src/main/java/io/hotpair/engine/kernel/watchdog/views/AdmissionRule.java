@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.watchdog.views;
 
+import io.hotpair.engine.kernel.model.Ballot;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeWatch;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -20,8 +21,10 @@ public final class AdmissionRule {
    */
   public static Verdict.Grant answer(
       View view, Member newcomer, NodeWatch watch, long registerId, long nowNs) {
+    // An earlier watchdog's process first registers again, which checks its settings (W1, I4).
     boolean isGranted =
         watch != null
+            && newcomer.incarnation() > Ballot.base(registerId)
             && !watch.isInactive()
             && view.incarnationOf(newcomer.nodeId()) == 0
             && watch.isAlive(newcomer.incarnation(), nowNs)

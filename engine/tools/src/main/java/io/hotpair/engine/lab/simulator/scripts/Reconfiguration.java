@@ -7,6 +7,7 @@ import io.hotpair.engine.lab.simulator.cluster.ClientProcess;
 import io.hotpair.engine.lab.simulator.cluster.SimNode;
 import io.hotpair.engine.lab.simulator.cluster.SimRun;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
+import io.hotpair.engine.protocol.View;
 import java.util.List;
 
 /**
@@ -16,6 +17,7 @@ import java.util.List;
  */
 final class Reconfiguration {
   private static final int OPERATIONS = 20;
+  private static final long ADMISSION_NS = 300_000_000;
 
   private final SimRun sim;
   private final SimRandom random;
@@ -40,7 +42,11 @@ final class Reconfiguration {
 
     first.restartWith(next);
     requireRefusal(List.of(first), name);
-    restartAll(next);
+    if (random.happens(0.5)) {
+      restartAll(next);
+    } else {
+      restartAllButAnIsolatedNode(first, old, next);
+    }
     if (setting == 1) {
       random.oneOf(sim.clients()).close();
     }
@@ -62,6 +68,40 @@ final class Reconfiguration {
   private void restartAll(ClusterConfiguration configuration) {
     sim.event("operator", "restarts all nodes with " + configuration);
     sim.processes().forEach(process -> process.restartWith(configuration));
+  }
+
+  /** A node that misses the change must never become a member with the old values. */
+  private void restartAllButAnIsolatedNode(
+      SimNode missed, ClusterConfiguration old, ClusterConfiguration next) {
+    missed.restartWith(old);
+    sim.requireRecovery();
+    missed.suspend();
+    sim.require(() -> !isMember(missed) && areFormerMembersForgotten());
+    sim.event("operator", "restarts all nodes but one with " + next);
+    sim.processes().stream()
+        .filter(process -> process != missed)
+        .forEach(process -> process.restartWith(next));
+    sim.require(() -> next.equals(sim.watchdog().register().metadata().configuration()));
+    missed.repair();
+    if (sim.await(() -> isMember(missed), ADMISSION_NS)) {
+      throw new Violation("one-configuration", missed.name() + " has joined with " + old);
+    }
+    missed.restartWith(next);
+  }
+
+  private boolean areFormerMembersForgotten() {
+    View view = sim.watchdog().view();
+    return view.members().stream()
+        .map(member -> sim.processOf(member).disk().kept())
+        .allMatch(
+            kept ->
+                kept.isForced()
+                    && kept.view().view().equals(view)
+                    && kept.view().former().isEmpty());
+  }
+
+  private boolean isMember(SimNode node) {
+    return sim.watchdog().view().incarnationOf(node.id()) != 0;
   }
 
   private void serve() {
