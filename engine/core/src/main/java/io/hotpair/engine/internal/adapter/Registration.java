@@ -78,7 +78,7 @@ public final class Registration {
     kept = node.keptRegister();
     this.log = log;
     timelineNotices = new TimelineNotices(node.timeline(), log.notices(), own.startedNs());
-    rule = new RegistrationRule(node.protocol(), register, node.timeline());
+    rule = new RegistrationRule(node.protocol(), register, node.timeline(), own.configuration());
     timings = settings.registration();
     request = new RegistrationRequestFrame(settings.clusterName(), own);
     if (membership.clusterId() == ClusterId.UNKNOWN) {

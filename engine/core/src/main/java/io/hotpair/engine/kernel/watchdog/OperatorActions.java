@@ -3,7 +3,6 @@ package io.hotpair.engine.kernel.watchdog;
 import io.hotpair.engine.kernel.model.Ballot;
 import io.hotpair.engine.kernel.model.ClusterMetadata;
 import io.hotpair.engine.kernel.model.Position;
-import io.hotpair.engine.kernel.model.ProcessRegistration;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.Site;
 import io.hotpair.engine.kernel.model.SiteState;
@@ -231,8 +230,7 @@ final class OperatorActions {
       ClusterMetadata metadata = content.metadata().in(timeline, 0);
       if (!isCovered && waiting.incarnation() != 0) {
         // The other side's watchdog has registered the process, whose heartbeats must count here.
-        Member process = new Member(nodeId, waiting.incarnation());
-        metadata = metadata.with(List.of(new ProcessRegistration(process, waiting.storage())));
+        metadata = content.with(View.NONE, metadata.with(List.of())).promoting(waiting).metadata();
       }
       roles.active().beginForcing(waiting, nowNs);
       roles.activate(content.with(View.NONE, metadata), GrantReason.FORCED, nowNs);

@@ -470,7 +470,12 @@ final class StandbyRole implements Role {
 
   @Override
   public RegisterContent forcedContent(long forcedBallot, View view, long nowNs) {
-    return quorum.content(forcedBallot, view, List.of(), nowNs);
+    RegisterContent content = quorum.content(forcedBallot, view, List.of(), nowNs);
+    return promises.all().stream()
+        .filter(answer -> view.members().contains(answer.process()))
+        .findAny()
+        .map(answer -> content.promoting(answer.request()))
+        .orElse(content);
   }
 
   @Override

@@ -14,6 +14,7 @@ import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.watchdog.status.OperatorDecision;
 import io.hotpair.engine.kernel.watchdog.status.Remedy;
 import io.hotpair.engine.kernel.watchdog.status.SpentDecisionException;
+import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,45 @@ class TakeoverTest {
     site.run(SECOND);
     assertTrue(site.isWhole(), site.events.toString());
     assertGoesOnWithout(site, site.view().primaryId());
+  }
+
+  @Test
+  void shouldTakeTheValuesOfAPromotedNodeThatHasMissedAChange() {
+    FakeSite site = FakeSite.whole(2);
+    FakeProcess missed = site.node(1);
+    site.kill(1);
+    site.run(SECOND);
+    site.kill(0);
+    site.start(0).configuration = new ClusterConfiguration(4096, 64, 64);
+    site.run(2 * SECOND);
+    loseRegister(site);
+    site.run(MS); // the standby receives node 0's last response
+    site.kill(0);
+    missed.isRunning = true;
+    site.run(SECOND);
+
+    assertForced(site, OperatorDecision.UNNAMED);
+    assertEquals(missed.configuration, site.register.metadata().configuration());
+  }
+
+  @Test
+  void shouldStopNoMemberWithAnOldCopyOfTheRegister() {
+    FakeSite site = FakeSite.whole(2);
+    loseRegister(site);
+    site.run(SECOND);
+    MemoryRegister copy = site.register.backup();
+    assertGoesOnWithout(site, 0);
+    assertGoesOnWithout(site, 1);
+    List<Member> members = site.view().members();
+
+    site.register = copy;
+    site.startWatchdog();
+    for (FakeProcess member : List.of(site.node(0), site.node(1))) {
+      site.watchdog.onClaim(member.request().as(member.incarnation), site.nowNs);
+      assertEquals("", member.refusal);
+    }
+    site.run(SECOND);
+    assertEquals(members, site.view().members());
   }
 
   @Test

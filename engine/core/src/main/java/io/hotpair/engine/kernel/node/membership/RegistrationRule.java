@@ -1,12 +1,16 @@
 package io.hotpair.engine.kernel.node.membership;
 
 import io.hotpair.engine.kernel.model.Ballot;
+import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.RegistrationResponse;
 
 /** Decides what a watchdog's response to a registration request means for this process (I1). */
 public record RegistrationRule(
-    ReplicaProtocol protocol, FollowedRegister register, FollowedTimeline timeline) {
+    ReplicaProtocol protocol,
+    FollowedRegister register,
+    FollowedTimeline timeline,
+    ClusterConfiguration configuration) {
   public enum Verdict {
     IGNORED,
     REFUSED,
@@ -34,7 +38,10 @@ public record RegistrationRule(
     if (!isFollowed) {
       return Verdict.IGNORED;
     }
-    if (mustRegisterAgain()) {
+    // Other refusals of a repeated registration may pass.
+    boolean hasOtherValues =
+        response.configuration() != null && !response.configuration().equals(configuration);
+    if (mustRegisterAgain() && (response.isAccepted() || !hasOtherValues)) {
       return response.incarnation() > protocol.incarnation() ? Verdict.RENEWED : Verdict.IGNORED;
     }
     if (response.incarnation() == 0) {

@@ -132,7 +132,11 @@ public final class Registrar {
   public RegistrationResponse confirm(RegistrationRequest request, View view, long nowNs) {
     ClusterMetadata metadata = register.metadata();
     Member member = new Member(request.nodeId(), request.incarnation());
-    if (configurationRule.differs(request) && !isNeeded(member, view)) {
+    // An old copy of the register must accept a later process, whose heartbeats then depose it
+    // (I8).
+    boolean isDispensable =
+        !isNeeded(member, view) && request.incarnation() <= metadata.lastIncarnation();
+    if (isDispensable && configurationRule.differs(request)) {
       // It was out of reach while the others restarted with new values (I4).
       return reject(configurationRule.describe(request));
     }
@@ -141,7 +145,7 @@ public final class Registrar {
     long latest = metadata.latestIncarnation(request.nodeId());
     NodeWatch node = nodes.get(request.nodeId());
     boolean isIgnored = !precedence.counts(node, request.incarnation(), view, nowNs);
-    if ((latest > request.incarnation() || isIgnored) && !isNeeded(member, view)) {
+    if (isDispensable && (latest > request.incarnation() || isIgnored)) {
       long successor = isIgnored ? node.report().incarnation() : latest;
       return reject(RejectionTexts.replaced(request.nodeId(), storageOf(node, successor)));
     }

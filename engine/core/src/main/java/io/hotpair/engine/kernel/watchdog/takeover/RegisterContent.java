@@ -4,6 +4,7 @@ import io.hotpair.engine.kernel.model.Ballot;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.ClusterMetadata;
 import io.hotpair.engine.kernel.model.ProcessRegistration;
+import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.watchdog.ports.Register;
 import io.hotpair.engine.kernel.watchdog.registration.ConfigurationRule;
@@ -63,5 +64,24 @@ public record RegisterContent(
 
   public RegisterContent with(View other, ClusterMetadata next) {
     return new RegisterContent(ballot, clusterId, other, former, next);
+  }
+
+  /**
+   * Returns the content for the forced promotion of a process that another watchdog has registered.
+   * The cluster takes its values, because it may have missed a change (I4).
+   */
+  public RegisterContent promoting(RegistrationRequest request) {
+    Member process = new Member(request.nodeId(), request.incarnation());
+    List<ProcessRegistration> all = new ArrayList<>(metadata.registrations());
+    if (metadata.storage(process) == null) {
+      all.add(new ProcessRegistration(process, request.storage()));
+    }
+    return with(
+        view,
+        metadata
+            .with(metadata.lastIncarnation(), request.configuration())
+            .with(
+                ProcessRegistration.atMost(
+                    ClusterMetadata.MAX_REGISTRATIONS, all, process::equals)));
   }
 }

@@ -17,8 +17,6 @@ import java.util.List;
  */
 final class Reconfiguration {
   private static final int OPERATIONS = 20;
-  private static final long ADMISSION_NS = 300_000_000;
-
   private final SimRun sim;
   private final SimRandom random;
   private final List<SimNode> members;
@@ -70,7 +68,7 @@ final class Reconfiguration {
     sim.processes().forEach(process -> process.restartWith(configuration));
   }
 
-  /** A node that misses the change must never become a member with the old values. */
+  /** A node that misses the change must be refused, also by a watchdog that takes over. */
   private void restartAllButAnIsolatedNode(
       SimNode missed, ClusterConfiguration old, ClusterConfiguration next) {
     missed.restartWith(old);
@@ -81,9 +79,15 @@ final class Reconfiguration {
     sim.processes().stream()
         .filter(process -> process != missed)
         .forEach(process -> process.restartWith(next));
-    sim.require(() -> next.equals(sim.watchdog().register().metadata().configuration()));
+    long epoch = sim.watchdog().view().epoch();
+    sim.require(() -> sim.watchdog().view().epoch() > epoch && areFormerMembersForgotten());
+    if (random.happens(0.5)) {
+      sim.watchdog().restartWithEmptyRegister();
+    }
     missed.repair();
-    if (sim.await(() -> isMember(missed), ADMISSION_NS)) {
+    sim.require(
+        () -> isMember(missed) || (missed.isUp() && missed.adapters().registration().isRefused()));
+    if (isMember(missed)) {
       throw new Violation("one-configuration", missed.name() + " has joined with " + old);
     }
     missed.restartWith(next);
