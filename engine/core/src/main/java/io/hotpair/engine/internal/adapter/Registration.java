@@ -55,6 +55,10 @@ public final class Registration {
   private long versionsSentAtNs;
   private boolean isAsked;
   private boolean isRefused;
+
+  /** Whether this process is a member that the watchdog knows, and therefore sends no requests. */
+  private boolean isSettled;
+
   private long knownTo;
   private String outageReason = "";
 
@@ -128,7 +132,8 @@ public final class Registration {
       versionsSentAtNs = nowNs;
       SpeaksFrame.send(publisher, own().nodeId(), node.protocol().incarnation(), own().wire());
     }
-    if (knownTo == register.id() && node.protocol().isWatchedMember(nowNs) && isLockKnown()) {
+    isSettled = knownTo == register.id() && node.protocol().isWatchedMember(nowNs) && isLockKnown();
+    if (isSettled) {
       return 0;
     }
     if (!isRegistered()) {
@@ -217,6 +222,9 @@ public final class Registration {
       return;
     }
     RegistrationResponse answer = RegistrationResponseFrame.decode(frame);
+    if (isSettled && !answer.isAccepted()) {
+      return; // A refusal from before the registration has arrived late.
+    }
     switch (rule.judge(answer)) {
       case IGNORED -> {}
       case REFUSED -> onRefused(answer);
@@ -282,7 +290,8 @@ public final class Registration {
     node.onRegistered(answer.incarnation());
   }
 
-  private RegistrationRequest own() {
+  /** Returns this process's first request. */
+  public RegistrationRequest own() {
     return request.request();
   }
 }

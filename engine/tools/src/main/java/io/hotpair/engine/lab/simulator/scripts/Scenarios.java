@@ -1,8 +1,10 @@
 package io.hotpair.engine.lab.simulator.scripts;
 
+import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.watchdog.status.Reason;
 import io.hotpair.engine.kernel.watchdog.status.WatchdogState;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.cluster.ClientProcess;
 import io.hotpair.engine.lab.simulator.cluster.Remounts;
 import io.hotpair.engine.lab.simulator.cluster.SimNode;
@@ -58,6 +60,24 @@ public final class Scenarios {
       setLink(standby, primary, random.happens(0.3));
       run(8);
       watchdog.reassignPrimary(round % 2 == 0 ? standby : primary);
+    }
+  }
+
+  /**
+   * A refusal of the primary's first request arrives after its registration, and must not stop it.
+   */
+  public void refuseThePrimaryLate() {
+    long incarnation = primary.incarnation();
+    watchdog.crash(0);
+    run(50);
+    RegistrationRequest first = primary.adapters().registration().own();
+    long otherCluster = watchdog.register().clusterId() + 1;
+    watchdog
+        .protocol()
+        .onClaim(first.following(otherCluster, 0, first.timeline()), watchdog.monotonicNs());
+    run(50);
+    if (!primary.isUp() || primary.incarnation() != incarnation) {
+      throw new Violation("nobody-fails", "a late refusal has stopped " + primary.name());
     }
   }
 
