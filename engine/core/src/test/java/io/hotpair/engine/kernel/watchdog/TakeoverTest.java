@@ -18,6 +18,8 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that a watchdog with a missing or outdated register continues from the views that the nodes
@@ -85,8 +87,9 @@ class TakeoverTest {
     assertEquals(missed.configuration, site.register.metadata().configuration());
   }
 
-  @Test
-  void shouldStopNoMemberWithAnOldCopyOfTheRegister() {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void shouldStopNoMemberWithAnOldCopyOfTheRegister(int first) {
     FakeSite site = FakeSite.whole(2);
     loseRegister(site);
     site.run(SECOND);
@@ -97,7 +100,7 @@ class TakeoverTest {
 
     site.register = copy;
     site.startWatchdog();
-    for (FakeProcess member : List.of(site.node(0), site.node(1))) {
+    for (FakeProcess member : List.of(site.node(first), site.node(1 - first))) {
       site.watchdog.onClaim(member.request().as(member.incarnation), site.nowNs);
       assertEquals("", member.refusal);
     }

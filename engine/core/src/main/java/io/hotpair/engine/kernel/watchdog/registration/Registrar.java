@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.watchdog.registration;
 
 import io.hotpair.engine.kernel.model.Ballot;
+import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.ClusterMetadata;
 import io.hotpair.engine.kernel.model.ProcessRegistration;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
@@ -134,8 +135,8 @@ public final class Registrar {
     Member member = new Member(request.nodeId(), request.incarnation());
     // An old copy of the register must accept a later process, whose heartbeats then depose it
     // (I8).
-    boolean isDispensable =
-        !isNeeded(member, view) && request.incarnation() <= metadata.lastIncarnation();
+    boolean isLater = request.incarnation() > metadata.lastIncarnation();
+    boolean isDispensable = !isNeeded(member, view) && !isLater;
     if (isDispensable && configurationRule.differs(request)) {
       // It was out of reach while the others restarted with new values (I4).
       return reject(configurationRule.describe(request));
@@ -155,8 +156,8 @@ public final class Registrar {
     if (metadata.storage(member) == null) {
       List<ProcessRegistration> registrations =
           registrationsWith(new ProcessRegistration(member, request.storage()), view);
-      long last = Math.max(metadata.lastIncarnation(), request.incarnation());
-      register.keep(metadata.with(last, metadata.configuration()).with(registrations));
+      ClusterConfiguration values = isLater ? request.configuration() : metadata.configuration();
+      register.keep(metadata.with(metadata.lastIncarnation(), values).with(registrations));
     } else {
       update(member, request.storage(), isNeeded(member, view));
     }
@@ -218,6 +219,7 @@ public final class Registrar {
     highest = Math.max(highest, Ballot.base(register.id()));
     for (NodeWatch node : nodes.all()) {
       highest = Math.max(highest, node.report().incarnation());
+      highest = Math.max(highest, metadata.latestIncarnation(node.nodeId()));
     }
     assert highest >= view.incarnationOf(request.nodeId())
         : "a new process outranks the member that it follows";
