@@ -56,7 +56,10 @@ final class Reconfiguration {
     sim.runFor(random.scaled(1_000_000, 50_000_000));
     clients.forEach(client -> client.flood(false));
     restartAll(old);
-    if (setting == 0) {
+    if (setting == 1) {
+      // A session that timed out would lose the answers beyond its successor's smaller window.
+      sim.processes().forEach(SimNode::repair);
+    } else if (setting == 0) {
       requireRefusal(members, "journals may contain operations of that length");
       restartAll(next);
     }
