@@ -177,12 +177,7 @@ class DirectoryChecksTest {
   void shouldNotAdmitANodeThatHasMissedAChangeOfTheSettings() {
     for (boolean isTakenOver : List.of(false, true)) {
       FakeSite site = FakeSite.whole(2);
-      FakeProcess missed = site.node(1);
-      site.kill(1);
-      site.run(SECOND);
-      site.kill(0);
-      site.start(0).configuration = new ClusterConfiguration(4096, 64, 64);
-      site.run(2 * SECOND);
+      FakeProcess missed = site.reconfigureWithoutNode1();
       assertTrue(site.node(0).isPrimary(), site.events.toString());
 
       missed.isRunning = true;

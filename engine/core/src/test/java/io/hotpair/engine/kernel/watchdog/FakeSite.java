@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.watchdog;
 
+import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.model.ProcessIds;
@@ -135,6 +136,16 @@ public final class FakeSite {
   /** Kills all processes of a node. */
   public void kill(int nodeId) {
     processes.stream().filter(p -> p.nodeId == nodeId).forEach(p -> p.isRunning = false);
+  }
+
+  /** Restarts node 0 with new values while node 1 is silent, and returns node 1's process. */
+  FakeProcess reconfigureWithoutNode1() {
+    kill(1);
+    run(SECOND);
+    kill(0);
+    start(0).configuration = new ClusterConfiguration(4096, 64, 64);
+    run(2 * SECOND);
+    return node(1);
   }
 
   public void killAll() {

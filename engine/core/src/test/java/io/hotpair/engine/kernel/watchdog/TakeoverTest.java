@@ -71,12 +71,7 @@ class TakeoverTest {
   @Test
   void shouldTakeTheValuesOfAPromotedNodeThatHasMissedAChange() {
     FakeSite site = FakeSite.whole(2);
-    FakeProcess missed = site.node(1);
-    site.kill(1);
-    site.run(SECOND);
-    site.kill(0);
-    site.start(0).configuration = new ClusterConfiguration(4096, 64, 64);
-    site.run(2 * SECOND);
+    FakeProcess missed = site.reconfigureWithoutNode1();
     loseRegister(site);
     site.run(MS); // the standby receives node 0's last response
     site.kill(0);

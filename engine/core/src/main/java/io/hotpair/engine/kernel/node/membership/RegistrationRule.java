@@ -23,7 +23,7 @@ public record RegistrationRule(
   /**
    * Judges a response that is addressed to this process.
    *
-   * @throws ReplacedProcessException if the watchdog no longer accepts this process.
+   * @throws ReplacedProcessException if the watchdog rejects this registered process.
    */
   public Verdict judge(RegistrationResponse response) {
     boolean isFollowed =
@@ -38,7 +38,7 @@ public record RegistrationRule(
     if (!isFollowed) {
       return Verdict.IGNORED;
     }
-    // Other refusals of a repeated registration may pass.
+    // A repeated registration outlasts any refusal, except one for other values (I4).
     boolean hasOtherValues =
         response.configuration() != null && !response.configuration().equals(configuration);
     if (mustRegisterAgain() && (response.isAccepted() || !hasOtherValues)) {

@@ -133,8 +133,7 @@ public final class Registrar {
   public RegistrationResponse confirm(RegistrationRequest request, View view, long nowNs) {
     ClusterMetadata metadata = register.metadata();
     Member member = new Member(request.nodeId(), request.incarnation());
-    // An old copy of the register must accept a later process, whose heartbeats then depose it
-    // (I8).
+    // An old register accepts a later process, whose heartbeats then depose it (I8).
     boolean isLater = request.incarnation() > metadata.lastIncarnation();
     boolean isDispensable = !isNeeded(member, view) && !isLater;
     if (isDispensable && configurationRule.differs(request)) {
@@ -226,8 +225,7 @@ public final class Registrar {
     long incarnation = highest + 1;
     ProcessRegistration added =
         new ProcessRegistration(new Member(request.nodeId(), incarnation), request.storage());
-    // A silent process may still run with the old values. Unknown, it can neither join nor start
-    // (I4).
+    // Forget silent processes with the old values, so that none joins or starts (I4).
     boolean isReconfigured = configurationRule.differs(request);
     List<ProcessRegistration> registrations =
         registrationsWith(added, view).stream()

@@ -248,7 +248,7 @@ public final class NodeWatch {
 
   /**
    * Returns the highest commit position that the node has reported in a timeline. A restarted node
-   * no longer knows how much of its journal is committed.
+   * does not know how much of its journal is committed.
    */
   public Position highestCommitted(Timeline timeline) {
     Position earlier = earlierTimeline.is(timeline) ? earlierCommitted : Position.START;
