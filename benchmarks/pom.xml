@@ -15,8 +15,10 @@
     <module.name>io.hotpair.benchmarks</module.name>
     <!-- This module has no API, and the Javadoc plugin cannot read Ratis's jars. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- A whole cluster in one JVM has descriptors above 127, which the JDK's selector would box. -->
-    <test.options>-XX:AutoBoxCacheMax=8192</test.options>
+    <!-- A whole cluster in one JVM has descriptors above 127, which the JDK's selector would box.
+         Inlining is limited as in 'hotpair node'. With the default, Java 17 sometimes fails to
+         eliminate the iterators of Aeron's pollers. -->
+    <test.options>-XX:AutoBoxCacheMax=8192 -XX:FreqInlineSize=110</test.options>
   </properties>
 
   <dependencies>

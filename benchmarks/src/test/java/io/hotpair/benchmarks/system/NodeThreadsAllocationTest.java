@@ -35,7 +35,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class NodeThreadsAllocationTest {
   private static final int SIZE = 100;
   private static final int WINDOW = 30_000;
-  // A driver's turn handles many operations, so C2 reaches its loops after about 60 windows.
+  // Aeron's pollers allocate until C2 has compiled them. A driver's turn handles many operations of
+  // a window, so it takes lone operations to make the pollers hot.
+  private static final int LONE_OPERATIONS = 1_000;
   private static final int MOST_WINDOWS = 200;
   private static final int NODES = 2;
   private static final List<String> THREADS = List.of("hotpair-sequencing", "hotpair-apply");
@@ -84,10 +86,13 @@ final class NodeThreadsAllocationTest {
       // Repeat until a window is undisturbed. Uncompiled code may allocate, and so do the catch-up
       // requests of a standby that had no core for a while.
       for (int i = 1; i <= MOST_WINDOWS && least >= MOST_BYTES_PER_OPERATION; i++) {
+        for (int lone = 0; lone < LONE_OPERATIONS; lone++) {
+          drive(client, 1);
+        }
         long before = allocated();
         drive(client, WINDOW);
         least = Math.min(least, (allocated() - before) / (double) WINDOW / NODES);
-        assertEquals((long) i * WINDOW, answers);
+        assertEquals((long) i * (LONE_OPERATIONS + WINDOW), answers);
       }
       await("every output", client::poll, () -> outputs == answers);
       assertTrue(
