@@ -150,6 +150,11 @@ public final class FrameCheck {
    * @param frame has its header at index 0.
    */
   public static void markCompatible(MutableDirectBuffer frame) {
+    markCompatible(frame, ReleasedLayout.COMPATIBLE);
+  }
+
+  /** Marks a frame likewise, but with no older version than the given one. */
+  public static void markCompatible(MutableDirectBuffer frame, int oldestVersion) {
     ReleasedLayout layout =
         ReleasedLayout.of(
             ReleasedLayout.NEWEST, uint16(frame, MessageHeaderDecoder.templateIdEncodingOffset()));
@@ -157,7 +162,7 @@ public final class FrameCheck {
     if (layout != null && layout.blockLength(ReleasedLayout.NEWEST) == length) {
       frame.putShort(
           MessageHeaderDecoder.versionEncodingOffset(),
-          (short) layout.sentVersion(),
+          (short) Math.max(layout.since, oldestVersion),
           ByteOrder.LITTLE_ENDIAN);
     }
   }

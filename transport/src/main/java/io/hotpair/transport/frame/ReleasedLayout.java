@@ -64,7 +64,7 @@ enum ReleasedLayout {
   final int templateId;
 
   /** The first of these versions that has the message. */
-  private final int since;
+  final int since;
 
   private final int blockLength5;
 
@@ -105,11 +105,6 @@ enum ReleasedLayout {
 
   int blockLength(int version) {
     return version == OLDEST ? blockLength5 : laterBlockLength;
-  }
-
-  /** Returns the version with which the message is sent. */
-  int sentVersion() {
-    return Math.max(since, COMPATIBLE);
   }
 
   /** Returns null if the version has no such message. */

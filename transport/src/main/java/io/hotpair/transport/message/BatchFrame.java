@@ -3,7 +3,6 @@ package io.hotpair.transport.message;
 import io.hotpair.transport.frame.FrameCheck;
 import io.hotpair.transport.frame.FrameSink;
 import io.hotpair.transport.frame.SendResult;
-import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
@@ -64,8 +63,8 @@ final class BatchFrame {
   }
 
   /**
-   * Lets frames grow to the stream's datagram size, and marks them with the wire version that has
-   * added long batches. Call this only if every receiver has that version.
+   * Lets frames grow to the stream's datagram size, and marks them with at least the wire version
+   * that has added long batches. Call this only if every receiver has that version.
    */
   void fillDatagrams() {
     if (!isLong) {
@@ -74,7 +73,7 @@ final class BatchFrame {
           Arrays.copyOf(
               bytes, Math.max(SHORT_LENGTH, Math.min(MAX_LENGTH, sink.maxPayloadLength())));
       buffer.wrap(bytes);
-      putUint16(MessageHeaderEncoder.versionEncodingOffset(), FIRST_VERSION_OF_LONG_BATCHES);
+      FrameCheck.markCompatible(buffer, FIRST_VERSION_OF_LONG_BATCHES);
     }
   }
 

@@ -10,6 +10,8 @@ import io.hotpair.transport.frame.FrameSink;
 import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.sbe.AnswerDecoder;
 import io.hotpair.transport.sbe.AnswerStatus;
+import io.hotpair.transport.sbe.MessageHeaderEncoder;
+import io.hotpair.transport.sbe.OfferBatchEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -204,6 +206,24 @@ class BatchMessagesTest {
     node.flush();
     assertDelivers(
         answers, frameCount, hundred(number -> "1 OK 7." + number + "@" + number + " " + text));
+  }
+
+  @Test
+  void shouldAcceptALongBatchOfTheNextVersionWithALongerBlock() {
+    int blockLength = OfferBatchEncoder.BLOCK_LENGTH + Long.BYTES;
+    BatchFrame batch = new BatchFrame(new Sink(), blockLength, BatchFrame.OFFER_HEADER_LENGTH);
+    MessageHeaderEncoder header = new MessageHeaderEncoder();
+    new OfferBatchEncoder()
+        .wrapAndApplyHeader(batch.buffer(), 0, header)
+        .sessionId(7)
+        .clientSequence(1);
+    header.blockLength(blockLength).version(OfferBatchEncoder.SCHEMA_VERSION + 1);
+
+    batch.fillDatagrams();
+    batch.add(7, 1, atOffsetOne("a"), 1, 1);
+    batch.flush();
+
+    assertDelivers(ingress, 1, "7.1 a");
   }
 
   private static String[] hundred(IntFunction<String> line) {
