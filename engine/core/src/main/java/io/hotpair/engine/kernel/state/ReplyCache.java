@@ -221,6 +221,11 @@ public final class ReplyCache {
     return bytes + (long) count * ENTRY_BYTES;
   }
 
+  /** Returns the client sequence of the latest answer, or 0. */
+  long newest() {
+    return newest;
+  }
+
   /** Returns the record sequence of the latest answer. The cache must not be empty. */
   long lastSequence() {
     return sequence(newest);

@@ -16,6 +16,7 @@ import io.hotpair.engine.kernel.state.sbe.SessionStateDecoder;
 import io.hotpair.engine.kernel.state.sbe.SessionWindowDecoder;
 import io.hotpair.engine.kernel.state.sbe.StateEndDecoder;
 import io.hotpair.engine.kernel.state.sbe.TimerStateDecoder;
+import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import org.agrona.DirectBuffer;
@@ -156,6 +157,9 @@ final class StateSnapshotReader {
     repliesLeft = nameState.replies();
     long id = nameState.sessionId();
     session = id == 0 ? new Session(0, 0, "", window) : openSession(id);
+    if (session.hasLostName()) {
+      throw new IllegalArgumentException("session " + id + " has a name, but has also lost it");
+    }
     requireText("a session name", nameState.nameLength(), frameLength);
     String name = nameState.name();
     session.takeName(
@@ -226,6 +230,12 @@ final class StateSnapshotReader {
     long sequence = replyState.sequence();
     boolean isRefusal = replyState.isRefusal() == 1;
     replyState.wrapAnswer(answer);
+    if (clientSequence <= session.replies().newest()) {
+      throw new IllegalArgumentException("a cached answer is out of order");
+    }
+    if (isRefusal && answer.capacity() > ReplicatedService.MAX_ANSWER_LENGTH) {
+      throw new IllegalArgumentException("a cached refusal is too long");
+    }
     if (isRefusal) {
       session.replies().keep(clientSequence, sequence, answer, answer.capacity(), true, buffers);
     } else if (session.cachesReplies()) {
