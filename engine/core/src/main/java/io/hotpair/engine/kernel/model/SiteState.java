@@ -32,8 +32,15 @@ public record SiteState(Phase phase, int originId, long roundTripNs) {
     HANDING_OVER
   }
 
-  /** Decodes stored or received values. */
+  /**
+   * Decodes stored or received values.
+   *
+   * @throws IllegalArgumentException if there is no such phase.
+   */
   public static SiteState of(int phaseOrdinal, int originId, long roundTripNs) {
+    if (phaseOrdinal < 0 || phaseOrdinal >= Phase.values().length) {
+      throw new IllegalArgumentException("a site switch has no phase " + phaseOrdinal);
+    }
     Phase phase = Phase.values()[phaseOrdinal];
     return switch (phase) {
       case STEADY -> STEADY;

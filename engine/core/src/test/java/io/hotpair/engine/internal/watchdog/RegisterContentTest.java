@@ -11,9 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pages of a register that have a correct checksum but cannot be decoded. */
 class RegisterContentTest {
@@ -32,6 +34,17 @@ class RegisterContentTest {
   })
   void shouldNameTheRegisterAndTheRemedy(String name, int page, int offset, int value)
       throws IOException {
+    assertRefused(page, changed -> changed.putInt(offset, value));
+  }
+
+  @ParameterizedTest
+  @ValueSource(bytes = {-1, 4})
+  void shouldRefuseAnUnknownPhaseOfASiteSwitch(byte phase) throws IOException {
+    int fromEnd = Byte.BYTES + Integer.BYTES + Long.BYTES;
+    assertRefused(1, changed -> changed.put(RegisterLayout.end(changed) - fromEnd, phase));
+  }
+
+  private void assertRefused(int page, UnaryOperator<ByteBuffer> change) throws IOException {
     Path file = directory.resolve("register");
     RegisterFile.createTemporary(
         file,
@@ -42,11 +55,11 @@ class RegisterContentTest {
         ByteBuffer.wrap(content)
             .slice(page * RegisterLayout.PAGE_LENGTH, RegisterLayout.PAGE_LENGTH)
             .order(ByteOrder.LITTLE_ENDIAN);
-    RegisterLayout.seal(changed.putInt(offset, value).position(RegisterLayout.end(changed)));
+    RegisterLayout.seal(change.apply(changed).position(RegisterLayout.end(changed)));
     Files.write(file, content);
 
     String message =
-        assertThrows(RegisterException.class, () -> RegisterFile.open(file), name).getMessage();
+        assertThrows(RegisterException.class, () -> RegisterFile.open(file)).getMessage();
 
     assertTrue(message.startsWith("REGISTER_CORRUPT: The register " + file), message);
     assertTrue(message.contains("empty hotpair.dir"), message);
