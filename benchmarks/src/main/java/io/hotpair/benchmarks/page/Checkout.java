@@ -65,6 +65,9 @@ public final class Checkout {
       store.delete(section);
     }
     write();
+    if (possible.size() < sections.size()) {
+      out.println(Section.RECORDED + ": skipped, because it needs --orders");
+    }
     SectionRunner runner = new SectionRunner(home, profile, inputs, out);
     List<Section> failed = new ArrayList<>();
     for (Section section : possible) {

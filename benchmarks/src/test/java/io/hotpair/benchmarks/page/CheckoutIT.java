@@ -9,6 +9,7 @@ import io.hotpair.engine.process.CommandException;
 import io.hotpair.testing.Program;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,12 +92,14 @@ class CheckoutIT {
   @Test
   void shouldNotCheckTheGeneratedOrdersWithThemselves() throws IOException {
     Inputs none = new Inputs(Optional.empty(), Optional.empty());
-    PrintWriter out = new PrintWriter(Writer.nullWriter());
+    StringWriter text = new StringWriter();
+    PrintWriter out = new PrintWriter(text);
     assertThrows(
         CommandException.class,
         () -> checkout.measure(Set.of(Section.RECORDED), Profile.SHORT, none, out));
 
     checkout.measure(Set.of(Section.RECORDED, Section.IDLE), Profile.SHORT, none, out);
+    assertTrue(text.toString().startsWith("recorded: skipped, because it needs --orders"));
     assertTrue(checkout.unfinished().contains(Section.RECORDED));
     assertFalse(checkout.unfinished().contains(Section.IDLE));
   }
