@@ -82,6 +82,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <!-- HostsIT counts network delays in a latency, so no other test may compete for the cores. -->
+          <forkCount>1</forkCount>
           <environmentVariables>
             <!-- The tests measure no speed, so their processes need no optimizing compiler. -->
             <HOTPAIR_CHILD_OPTIONS>-XX:TieredStopAtLevel=1</HOTPAIR_CHILD_OPTIONS>
