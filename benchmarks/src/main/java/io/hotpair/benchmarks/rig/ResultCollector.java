@@ -55,11 +55,11 @@ public final class ResultCollector {
    * Repeats a run during which the machine stalled, unless it has failed. The last attempt is kept,
    * with its stalls.
    */
-  void undisturbed(Runnable run) {
+  void undisturbed(BenchSystem system, Runnable run) {
     for (int left = repeats; ; left--) {
       int before = results.size();
       int troublesBefore = troubles.size();
-      run.run();
+      runNamed(system, run);
       List<RunResult> added = results.subList(before, results.size());
       if (left == 0
           || troubles.size() > troublesBefore
@@ -73,6 +73,15 @@ public final class ResultCollector {
               + " run "
               + first.run()
               + " is discarded and repeated: the machine stalled");
+    }
+  }
+
+  /** Runs a step, and names the system in its error. A reader would otherwise blame Hotpair. */
+  static void runNamed(BenchSystem system, Runnable step) {
+    try {
+      step.run();
+    } catch (CommandException e) {
+      throw new CommandException("while measuring " + system.name() + ", " + e.getMessage(), e);
     }
   }
 

@@ -18,6 +18,6 @@ public interface Rig {
 
   /** Performs one run of each system, in the given order. */
   default void runAll(List<BenchSystem> systems, int run, ResultCollector findings) {
-    systems.forEach(system -> findings.undisturbed(() -> run(system, run, findings)));
+    systems.forEach(system -> findings.undisturbed(system, () -> run(system, run, findings)));
   }
 }

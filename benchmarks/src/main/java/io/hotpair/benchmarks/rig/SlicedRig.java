@@ -1,9 +1,12 @@
 package io.hotpair.benchmarks.rig;
 
+import static io.hotpair.benchmarks.rig.ResultCollector.runNamed;
+
 import io.hotpair.benchmarks.rig.SteadyRig.Contender;
 import io.hotpair.benchmarks.system.BenchSystem;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -33,8 +36,10 @@ public record SlicedRig(SteadyRig rig) implements Rig {
   @Override
   public void runAll(List<BenchSystem> systems, int run, ResultCollector findings) {
     try (Turns turns = new Turns()) {
-      List<Contender> contenders = new ArrayList<>();
-      systems.forEach(system -> contenders.add(turns.join(() -> rig.start(system))));
+      Map<Contender, BenchSystem> contenders = new LinkedHashMap<>();
+      for (BenchSystem system : systems) {
+        runNamed(system, () -> contenders.put(turns.join(() -> rig.start(system)), system));
+      }
       for (int load = 0; load < rig.loads(); load++) {
         compare(turns, contenders, load, run, findings);
       }
@@ -42,17 +47,23 @@ public record SlicedRig(SteadyRig rig) implements Rig {
   }
 
   private void compare(
-      Turns turns, List<Contender> contenders, int load, int run, ResultCollector findings) {
+      Turns turns,
+      Map<Contender, BenchSystem> contenders,
+      int load,
+      int run,
+      ResultCollector findings) {
     int slices = Math.max(MIN_SLICES, (int) Math.ceil(rig.options().seconds() / MAX_SLICE_SECONDS));
     double seconds = rig.options().seconds() / slices;
     double leadSeconds = Math.min(LEAD_SECONDS, rig.options().warmUpSeconds());
-    contenders.forEach(contender -> turns.give(contender, () -> contender.warmUp(load)));
+    contenders.forEach(
+        (contender, system) ->
+            runNamed(system, () -> turns.give(contender, () -> contender.warmUp(load))));
     for (int slice = 1; slice <= slices; slice++) {
       int number = (run - 1) * slices + slice;
-      for (Contender contender : contenders) {
+      for (Contender contender : contenders.keySet()) {
         Runnable measure =
             () -> findings.add(contender.measure(load, number, leadSeconds, seconds));
-        findings.undisturbed(() -> turns.give(contender, measure));
+        findings.undisturbed(contenders.get(contender), () -> turns.give(contender, measure));
       }
     }
   }

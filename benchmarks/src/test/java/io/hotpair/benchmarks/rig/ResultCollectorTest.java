@@ -31,6 +31,22 @@ class ResultCollectorTest {
   }
 
   @Test
+  void shouldNameTheSystemWhoseRunFails() {
+    List<BenchSystem> systems = List.of(new BarePart("a", null), new BarePart("b", null));
+    Rig rig =
+        (system, run, found) -> {
+          if (system.name().equals("b")) {
+            throw new CommandException("a node left");
+          }
+        };
+
+    CommandException e =
+        assertThrows(CommandException.class, () -> findings.gather(rig, systems, 1));
+
+    assertEquals("while measuring b, a node left", e.getMessage());
+  }
+
+  @Test
   void shouldRepeatADisturbedRunAtMostTwice() {
     Iterator<Double> stalls = List.of(40.0, 0.0, 50.0, 60.0, 70.0).iterator();
     Rig rig =

@@ -1,10 +1,14 @@
 package io.hotpair.benchmarks.rig;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotpair.benchmarks.result.RunResult;
+import io.hotpair.benchmarks.rig.SteadyRig.Contender;
 import io.hotpair.benchmarks.system.BarePart;
 import io.hotpair.benchmarks.system.BenchSystem;
+import io.hotpair.benchmarks.system.RunningSystem;
+import io.hotpair.engine.process.CommandException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -42,6 +46,22 @@ class SlicedRigTest {
   }
 
   @Test
+  @Tag("slow")
+  void shouldNameTheSystemWhoseSliceFails() {
+    var results =
+        new ResultCollector(
+            new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8));
+    Rig rig = new SlicedRig(new FailingRig(latency(0.01), BarePart.QUEUE));
+
+    CommandException e =
+        assertThrows(
+            CommandException.class,
+            () -> results.gather(rig, List.of(BarePart.RING, BarePart.QUEUE), 1));
+
+    assertEquals("while measuring queue alone, an output is missing", e.getMessage());
+  }
+
+  @Test
   void shouldMeasureColdProcessesInOnePiece() {
     SteadyRig cold = latency(0);
 
@@ -51,5 +71,51 @@ class SlicedRigTest {
   private SteadyRig latency(double warmUpSeconds) {
     var options = new LoadOptions(0, Optional.empty(), 1, 1, 1, warmUpSeconds, 0.5, directory);
     return new LatencyRig(options, List.of(1_000L), false);
+  }
+
+  /** Fails the first slice of one system. */
+  private record FailingRig(SteadyRig rig, BenchSystem failing) implements SteadyRig {
+    @Override
+    public LoadOptions options() {
+      return rig.options();
+    }
+
+    @Override
+    public int loads() {
+      return rig.loads();
+    }
+
+    @Override
+    public Contender start(BenchSystem system) {
+      Contender real = rig.start(system);
+      return system.equals(failing) ? new FailingContender(real) : real;
+    }
+  }
+
+  private record FailingContender(Contender real) implements Contender {
+    @Override
+    public RunningSystem system() {
+      return real.system();
+    }
+
+    @Override
+    public void poll() {
+      real.poll();
+    }
+
+    @Override
+    public void warmUp(int load) {
+      real.warmUp(load);
+    }
+
+    @Override
+    public RunResult measure(int load, int run, double leadSeconds, double seconds) {
+      throw new CommandException("an output is missing");
+    }
+
+    @Override
+    public void close() {
+      real.close();
+    }
   }
 }
