@@ -7,7 +7,8 @@ import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.Hashing;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 
 /**
@@ -118,7 +119,7 @@ public final class StreamBudget {
   private final NanoClock clock;
   private final Total leased = new Total();
   private final Total inUse = new Total();
-  private final Int2ObjectHashMap<Lease> latestIngress = new Int2ObjectHashMap<>();
+  private final Long2ObjectHashMap<Lease> latestImages = new Long2ObjectHashMap<>();
   private final List<Lease> closed = new ArrayList<>();
   private int wideStreams;
   private long capacity;
@@ -157,7 +158,7 @@ public final class StreamBudget {
   /**
    * Returns whether {@link #lease} is likely to succeed.
    *
-   * @param sessionId the Aeron session id, which matters only for an ingress stream.
+   * @param sessionId the Aeron session id, which does not matter for an answer stream.
    */
   public synchronized boolean hasRoom(Pool pool, int sessionId, int termLength) {
     if (clock.nanoTime() - sampledNs >= STALE_NS) {
@@ -198,7 +199,7 @@ public final class StreamBudget {
     boolean isAmple =
         hasRoom(Pool.ANSWERS, 0, termLength)
             && (wideStreams + 1) * WIDE_BYTES <= capacity / WIDE_DIVISOR
-            && leased.ofClients() + ANSWER_BYTES <= clientLimit(false);
+            && leased.ofClients() + ANSWER_BYTES <= clientLimit(leased, false);
     Lease lease = isAmple ? lease(Pool.ANSWERS, 0, termLength) : null;
     if (lease != null) {
       lease.isWide = true;
@@ -210,18 +211,28 @@ public final class StreamBudget {
   private void add(Lease lease) {
     leased.add(lease.pool, lease.bytes);
     inUse.add(lease.pool, lease.bytes);
-    if (lease.pool == Pool.INGRESS) {
-      onEndOfIngress(lease.sessionId);
-      Lease earlier = latestIngress.put(lease.sessionId, lease);
+    if (lease.pool != Pool.ANSWERS) {
+      // The driver closes an image that has timed out only after its successor may have appeared.
+      onEndOfImage(lease.pool, lease.sessionId);
+      Lease earlier = latestImages.put(keyOf(lease.pool, lease.sessionId), lease);
       if (earlier != null && earlier.isUnmapped && expire(earlier)) {
         closed.remove(earlier);
       }
     }
   }
 
+  @SuppressWarnings("EnumOrdinal")
+  private static long keyOf(Pool pool, int sessionId) {
+    return Hashing.compoundKey(pool.ordinal(), sessionId);
+  }
+
   /** Notes that a client will not use its current buffer again. */
   public synchronized void onEndOfIngress(int sessionId) {
-    Lease lease = latestIngress.get(sessionId);
+    onEndOfImage(Pool.INGRESS, sessionId);
+  }
+
+  private void onEndOfImage(Pool pool, int sessionId) {
+    Lease lease = latestImages.get(keyOf(pool, sessionId));
     if (lease != null) {
       lease.mayReturn = false;
       endUse(lease);
@@ -257,12 +268,12 @@ public final class StreamBudget {
       return false;
     }
     leased.add(lease.pool, -lease.bytes);
-    latestIngress.remove(lease.sessionId, lease);
+    latestImages.remove(keyOf(lease.pool, lease.sessionId), lease);
     return true;
   }
 
   private boolean fits(Pool pool, int sessionId, long bytes) {
-    Lease earlier = pool == Pool.INGRESS ? latestIngress.get(sessionId) : null;
+    Lease earlier = latestImages.get(keyOf(pool, sessionId));
     if (earlier != null && earlier.isUnmapped && earlier.bytes >= bytes) {
       return true;
     }
@@ -272,8 +283,8 @@ public final class StreamBudget {
         claim() == claimBefore
             || switch (pool) {
               case CONTROL, REPLICATION -> claim() <= capacity - claimedByOthers;
-              case INGRESS -> leased.ofClients() <= clientLimit(earlier != null);
-              case ANSWERS -> leased.ofClients() <= clientLimit(bytes > ANSWER_BYTES);
+              case INGRESS -> leased.ofClients() <= clientLimit(leased, earlier != null);
+              case ANSWERS -> leased.ofClients() <= clientLimit(leased, bytes > ANSWER_BYTES);
             };
     leased.add(pool, -bytes);
     return fits;
@@ -282,11 +293,12 @@ public final class StreamBudget {
   private void publish() {
     memory.claim(claim());
     long clients = inUse.ofClients();
-    isFull = clients > reserves.firstClient() && clients + BufferNeed.CLIENT > clientLimit(false);
+    isFull =
+        clients > reserves.firstClient() && clients + BufferNeed.CLIENT > clientLimit(inUse, false);
   }
 
-  private long clientLimit(boolean isConnected) {
-    long left = capacity - claimedByOthers - claimWithoutClients();
+  private long clientLimit(Total total, boolean isConnected) {
+    long left = capacity - claimedByOthers - claimWithoutClients(total);
     // Wide windows come out of the headroom, so a restart that widens streams excludes no client.
     long headroom =
         Math.max(0, left / HEADROOM_DIVISOR - wideStreams * (WIDE_BYTES - ANSWER_BYTES));
@@ -294,12 +306,12 @@ public final class StreamBudget {
   }
 
   private long claim() {
-    return claimWithoutClients() + Math.max(reserves.clients(capacity), leased.ofClients());
+    return claimWithoutClients(leased) + Math.max(reserves.clients(capacity), leased.ofClients());
   }
 
-  private long claimWithoutClients() {
+  private long claimWithoutClients(Total total) {
     return reserves.own()
-        + Math.max(reserves.control(), leased.of(Pool.CONTROL))
-        + Math.max(reserves.replication(), leased.of(Pool.REPLICATION));
+        + Math.max(reserves.control(), total.of(Pool.CONTROL))
+        + Math.max(reserves.replication(), total.of(Pool.REPLICATION));
   }
 }

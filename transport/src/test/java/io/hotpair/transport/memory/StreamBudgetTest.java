@@ -132,6 +132,48 @@ class StreamBudgetTest implements StreamBudget.Memory {
     assertEquals(1, fill(Pool.INGRESS, TERM).size());
   }
 
+  @ParameterizedTest
+  @CsvSource({"CONTROL, 256", "REPLICATION, 4096"})
+  void shouldOnlyDelayClientsWhileAPeersClosedStreamsLinger(Pool pool, int termKib) {
+    connectAllButOneClient();
+    List<Lease> ofPeer = fill(pool, termKib << 10);
+    assertTrue(budget.isFull(), "streams that are in use count");
+
+    ofPeer.forEach(lease -> budget.release(lease, null));
+    assertFalse(budget.isFull());
+    assertFalse(budget.hasRoom(Pool.INGRESS, nextSessionId, TERM));
+
+    nowNs += StreamBudget.LINGER_NS;
+    assertNotNull(budget.lease(Pool.INGRESS, nextSessionId, TERM));
+    assertFalse(budget.isFull());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"CONTROL, 256, 24", "REPLICATION, 4096, 3"})
+  void shouldOnlyDelayClientsWhileAPeersReplacedStreamsAreOpen(Pool pool, int termKib, int images) {
+    connectAllButOneClient();
+    for (int i = 0; i < images; i++) {
+      assertNotNull(budget.lease(pool, 1, termKib << 10));
+    }
+    assertFalse(budget.isFull());
+    assertFalse(budget.hasRoom(Pool.INGRESS, nextSessionId, TERM));
+  }
+
+  @Test
+  void shouldNotMistakeAPeerForAClientWithTheSameSessionId() {
+    connectAllButOneClient();
+    fill(Pool.INGRESS, TERM);
+    assertNotNull(budget.lease(Pool.CONTROL, 1, SHORT_TERM));
+    assertTrue(budget.isFull());
+  }
+
+  private void connectAllButOneClient() {
+    capacity = 128 << 20;
+    for (int i = 0; i < 12; i++) {
+      assertNotNull(budget.lease(Pool.INGRESS, nextSessionId++, TERM));
+    }
+  }
+
   @Test
   void shouldKeepAPausedClientsMemoryForAWhile() {
     List<Lease> leases = fill(Pool.INGRESS, TERM);
