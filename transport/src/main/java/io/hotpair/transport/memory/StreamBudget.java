@@ -149,7 +149,8 @@ public final class StreamBudget {
 
   /**
    * Returns whether new sessions must be refused. The last stream that fits is used to refuse them
-   * with a reason. Lingering buffers do not count, because they only delay a client.
+   * with a reason. This driver's lingering buffers do not count, because they only delay a client.
+   * Another driver's claim counts in full.
    */
   boolean isFull() {
     return isFull;
