@@ -6,14 +6,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.testing.StrictListener;
+import io.hotpair.transport.channel.Topology;
 import java.nio.file.Path;
+import java.util.function.IntPredicate;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -102,6 +108,26 @@ class ObserverTest implements StrictListener {
       add(client);
       awaitObserver(client);
       assertEquals(3 * ROUNDS + 1, answered);
+    }
+  }
+
+  /** Records always wake a node's thread, so their selector is the one in which it waits. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void shouldWakeForAQueryUnlikeAStandby() {
+    try (PairHarness pair = harness("unicast").startAll();
+        HotpairClient client = pair.connect(this, context -> context.askObserver(OBSERVER))) {
+      client.awaitOpen(20_000);
+      await("both are members", client::poll, pair::isWhole);
+      startObserver(pair);
+      awaitObserver(client);
+      Topology ports = Host.of(pair.settings(OBSERVER)).topology();
+      IntPredicate isWoken =
+          id -> WatchedPorts.shareSelector(ports.ingressPort(id), ports.recordPort(id));
+
+      await("clients wake the primary", client::poll, () -> isWoken.test(pair.primary()));
+      await("clients wake no standby", client::poll, () -> !isWoken.test(1 - pair.primary()));
+      await("clients wake the observer", client::poll, () -> isWoken.test(OBSERVER));
     }
   }
 

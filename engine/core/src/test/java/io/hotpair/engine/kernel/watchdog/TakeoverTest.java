@@ -17,6 +17,9 @@ import io.hotpair.engine.kernel.watchdog.status.SpentDecisionException;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,6 +83,38 @@ class TakeoverTest {
 
     assertForced(site, OperatorDecision.UNNAMED);
     assertEquals(missed.configuration, site.register.metadata().configuration());
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void shouldFinishAChangeOfTheConfigurationWhereverATakeoverInterruptsIt(int first) {
+    ClusterConfiguration next = new ClusterConfiguration(4096, 32, 64);
+    Set<Long> registeredAtTakeover = new TreeSet<>();
+    boolean wasFinished = false;
+    for (long delayNs = 0; !wasFinished; delayNs += MS / 2) {
+      assertTrue(delayNs < SECOND, "the change never finishes by itself");
+      FakeSite site = FakeSite.whole(2);
+      long committed = site.directories[0].journal.sequence();
+      site.killAll();
+      site.run(SECOND);
+      site.start(first).configuration = next;
+      site.run(SECOND);
+      site.start(1 - first).configuration = next;
+      site.run(delayNs);
+      wasFinished = site.isWhole();
+      registeredAtTakeover.add(
+          site.processes.stream().filter(each -> each.isRunning && each.incarnation > 0).count());
+
+      loseRegister(site);
+      site.run(2 * SECOND);
+
+      String history = "after " + delayNs + " ns: " + site.events;
+      assertTrue(site.isWhole(), history);
+      assertEquals(next, site.register.metadata().configuration(), history);
+      assertTrue(site.directories[site.view().primaryId()].journal.sequence() > committed, history);
+    }
+    assertEquals(Set.of(0L, 1L, 2L), registeredAtTakeover);
   }
 
   @ParameterizedTest
