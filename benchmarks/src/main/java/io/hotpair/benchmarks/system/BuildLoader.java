@@ -28,7 +28,7 @@ final class BuildLoader extends URLClassLoader {
           .toList();
 
   private static final List<String> OF_THIS_BUILD =
-      List.of("io.hotpair.benchmarks.", HotpairTarget.class.getName());
+      List.of("io.hotpair.benchmarks.", HotpairTarget.class.getPackageName() + ".");
   private static final List<String> ISOLATED = List.of("io.hotpair.", "io.aeron.");
 
   BuildLoader(List<Path> jars) {

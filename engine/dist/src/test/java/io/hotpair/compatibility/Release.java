@@ -1,38 +1,18 @@
 package io.hotpair.compatibility;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
+import io.hotpair.testing.LastRelease;
 import io.hotpair.testing.Program;
 import io.hotpair.testing.TestFiles;
-import io.hotpair.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** A built checkout, its unpacked archive, and the jars of its public API. */
 record Release(Path checkout, Path home, List<Path> jars) {
-  private static final Pattern ROW = Pattern.compile("(?m)^\\| [0-9.]+ \\| ([0-9a-f]{7,}) \\|");
-
-  /** Builds the last release in the table of docs/releases.md from the Git history. */
   static Release buildLast(Path directory) throws IOException {
-    String table = Files.readString(TestFiles.HOME.resolve("docs/releases.md"));
-    String commit = ROW.matcher(table).results().reduce((a, b) -> b).orElseThrow().group(1);
-    assumeTrue(
-        Program.succeeds("git", "-C", TestFiles.HOME, "cat-file", "-e", commit),
-        "needs the Git history with commit " + commit + ": run 'git fetch --unshallow'");
-    Path source = Files.createDirectories(directory.resolve("source"));
-    Path tar = directory.resolve("source.tar");
-    Program.of("git", "-C", TestFiles.HOME, "archive", "-o", tar, commit).expect(0);
-    Program.of("tar", "-xf", tar).in(source).expect(0);
-    Program.of("mvn", "-B", "-q", "-DskipTests", "-pl", "engine/dist", "-am", "package")
-        .in(source)
-        .env("MAVEN_BASEDIR", source)
-        .within(TestTimeouts.COMPUTATION)
-        .expect(0);
-    return unpack(source, directory.resolve("archive"));
+    return unpack(LastRelease.build(directory), directory.resolve("archive"));
   }
 
   static Release unpack(Path checkout, Path home) throws IOException {
