@@ -11,7 +11,7 @@ import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.testing.StrictListener;
 import io.hotpair.transport.channel.Topology;
 import java.nio.file.Path;
-import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -122,12 +122,13 @@ class ObserverTest implements StrictListener {
       startObserver(pair);
       awaitObserver(client);
       Topology ports = Host.of(pair.settings(OBSERVER)).topology();
-      IntPredicate isWoken =
-          id -> WatchedPorts.shareSelector(ports.ingressPort(id), ports.recordPort(id));
+      IntToLongFunction selectors =
+          id -> WatchedPorts.selectorsOf(ports.ingressPort(id), ports.recordPort(id));
+      int primary = pair.primary();
 
-      await("clients wake the primary", client::poll, () -> isWoken.test(pair.primary()));
-      await("clients wake no standby", client::poll, () -> !isWoken.test(1 - pair.primary()));
-      await("clients wake the observer", client::poll, () -> isWoken.test(OBSERVER));
+      await("clients wake the primary", client::poll, () -> selectors.applyAsLong(primary) == 1);
+      await("clients wake no standby", client::poll, () -> selectors.applyAsLong(1 - primary) == 2);
+      await("clients wake the observer", client::poll, () -> selectors.applyAsLong(OBSERVER) == 1);
     }
   }
 

@@ -4,7 +4,10 @@ import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Asks Linux which UDP ports this process's selectors are watching. */
@@ -14,25 +17,30 @@ final class WatchedPorts {
 
   private WatchedPorts() {}
 
-  /** Returns whether one selector watches both ports. Each port must have one socket. */
-  static boolean shareSelector(int port, int otherPort) {
-    String socket = entryOf(port);
-    String otherSocket = entryOf(otherPort);
-    return TestFiles.list(Path.of("/proc/self/fdinfo"))
-        .map(WatchedPorts::read)
-        .anyMatch(descriptor -> descriptor.contains(socket) && descriptor.contains(otherSocket));
+  /** Returns how many selectors watch the ports, or 0 if a port is not watched. */
+  static long selectorsOf(int... ports) {
+    List<Optional<Path>> found = IntStream.of(ports).mapToObj(WatchedPorts::selectorOf).toList();
+    return found.contains(Optional.<Path>empty()) ? 0 : found.stream().distinct().count();
+  }
+
+  private static Optional<Path> selectorOf(int port) {
+    return entryOf(port)
+        .flatMap(
+            entry ->
+                TestFiles.list(Path.of("/proc/self/fdinfo"))
+                    .filter(descriptor -> read(descriptor).contains(entry))
+                    .findAny());
   }
 
   /** Returns the text by which an epoll descriptor lists the port's socket. */
-  private static String entryOf(int port) {
+  private static Optional<String> entryOf(int port) {
     String suffix = String.format(Locale.ROOT, ":%04X", port);
     return Stream.of("udp", "udp6")
         .flatMap(table -> read(Path.of("/proc/self/net", table)).lines())
         .map(line -> line.strip().split(" +", -1))
         .filter(columns -> columns[ADDRESS_COLUMN].endsWith(suffix))
         .map(columns -> " ino:" + Long.toHexString(Long.parseLong(columns[INODE_COLUMN])) + " ")
-        .findAny()
-        .orElse("no socket"); // The table can skip a line while other sockets open or close.
+        .findAny();
   }
 
   private static String read(Path file) {
