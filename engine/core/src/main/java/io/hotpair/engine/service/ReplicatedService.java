@@ -192,6 +192,21 @@ public interface ReplicatedService {
   default void onSkipped(SkippedEvent event) {}
 
   /**
+   * Called when acknowledged operations may have been lost: after a forced promotion, an accepted
+   * directory, a restore, or a cold start that may lack committed records. The call comes before
+   * any later operation, timer or session event, at the same sequence number on every node and in
+   * every replay. Failovers, switchovers and restarts that provably lost nothing do not cause it.
+   *
+   * <p>Clients may have seen answers and outputs that this state knows nothing of. Do here what
+   * keeps them from being repeated, such as starting a new range of identifiers. This method may
+   * change the state and publish outputs. If it throws, the replica stops, and an operator can skip
+   * the call. The call needs Hotpair's rules version 11. The default implementation does nothing.
+   *
+   * <p>A change to this method that affects an earlier call needs a new {@link #rulesVersion}.
+   */
+  default void onHistoryLoss(HistoryLoss loss) {}
+
+  /**
    * Returns a checksum of the whole state, which the nodes compare to detect divergence. Equal
    * states must have equal digests. Different states should almost always have different digests.
    * Hotpair calls this method often, so it must be cheap and must not allocate. Update the digest

@@ -83,7 +83,13 @@ public enum RulesFeature {
   SESSIONS_KEEP_THEIR_WINDOW(10),
 
   /** The first rules version in which a primary may send a record before it has fsynced it (D1). */
-  FSYNCS_OVERLAP(10);
+  FSYNCS_OVERLAP(10),
+
+  /** The first rules version that tells the service when history may have been lost (H1). */
+  LOSSES_ARE_REPORTED(11),
+
+  /** The first rules version in which a node compares a replay with its stored digests (S9). */
+  REPLAYS_ARE_COMPARED(11);
 
   private final int since;
 

@@ -25,7 +25,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  */
 public final class ReplicatedState implements ServiceContext {
   /** The highest version of Hotpair's rules that this build can apply. */
-  public static final int RULES = 10;
+  public static final int RULES = 11;
 
   private final ReplicatedService service;
   private final ServiceCalls calls;
