@@ -11,6 +11,7 @@ import io.hotpair.engine.lab.simulator.SeedRange;
 import io.hotpair.engine.lab.simulator.SimRunResult;
 import io.hotpair.engine.lab.simulator.SimulationReport;
 import io.hotpair.engine.lab.simulator.Simulator;
+import io.hotpair.engine.lab.simulator.base.Reached;
 import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.plan.InjectedBug;
 import io.hotpair.engine.lab.simulator.plan.RunKind;
@@ -152,12 +153,14 @@ public final class SimulateCommand extends Subcommand {
       return showBreaks() ? 0 : 1;
     }
     Map<RunKind, Long> runs = new EnumMap<>(RunKind.class);
+    Reached reached = new Reached();
     long failed = 0;
     List<Batch> batches = batches();
     for (Batch batch : batches) {
-      failed += simulate(batch.range(), batch.options());
+      failed += simulate(batch.range(), batch.options(), reached);
       runs.merge(batch.options().kind(), batch.range().count(), Long::sum);
     }
+    reached.table().forEach(this::printLine);
     StringJoiner byKind = new StringJoiner(", ");
     runs.forEach((kind, count) -> byKind.add(count + " " + kind));
     long total = runs.values().stream().mapToLong(count -> count).sum();
@@ -200,7 +203,7 @@ public final class SimulateCommand extends Subcommand {
   }
 
   /** Runs a range of seeds, and returns the number of failed runs. */
-  private int simulate(SeedRange range, SimulationOptions options) {
+  private int simulate(SeedRange range, SimulationOptions options, Reached reached) {
     AtomicLong done = new AtomicLong();
     SimulationReport report =
         Simulator.run(
@@ -213,6 +216,7 @@ public final class SimulateCommand extends Subcommand {
                 printf("%s: %d of %d seeds%n", options.label(), done.get(), range.count());
               }
             });
+    report.addReachedTo(reached);
     List<SimRunResult> failures = report.failures();
     failures.stream()
         .limit(events > 0 ? MOST_FAILURES_SHOWN : 0)

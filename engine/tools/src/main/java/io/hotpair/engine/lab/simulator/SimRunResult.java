@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.simulator;
 
+import io.hotpair.engine.lab.simulator.base.Reached;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.plan.RunLimits;
 import io.hotpair.engine.lab.simulator.plan.SingleFault;
@@ -29,8 +30,11 @@ public record SimRunResult(
    */
   public record Inputs(String mix, RunLimits limits, List<SingleFault> happened) {}
 
-  /** The simulated time, the answered operations, and the notable events by name. */
-  record Totals(long simulatedNs, long answered, Map<String, Long> counts) {}
+  /**
+   * The simulated time, the answered operations, the notable events by name, and the rare
+   * situations.
+   */
+  record Totals(long simulatedNs, long answered, Map<String, Long> counts, Reached reached) {}
 
   SimRunResult failedWith(Violation failure) {
     return new SimRunResult(seed, inputs, failure, totals, traceDigest, trace);

@@ -1,6 +1,8 @@
 package io.hotpair.engine.lab.simulator;
 
 import io.hotpair.engine.lab.simulator.base.Mix;
+import io.hotpair.engine.lab.simulator.base.Reached;
+import io.hotpair.engine.lab.simulator.base.Situation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.TreeMap;
 public final class SimulationReport {
   private final List<SimRunResult> failures = new ArrayList<>();
   private final Map<String, Long> counts = new TreeMap<>();
+  private final Reached reached = new Reached();
   private long seeds;
   private long runs;
   private long simulatedNs;
@@ -26,6 +29,7 @@ public final class SimulationReport {
     simulatedNs += result.totals().simulatedNs();
     answered += result.totals().answered();
     result.totals().counts().forEach((what, count) -> counts.merge(what, count, Long::sum));
+    reached.addAll(result.totals().reached());
     digest += Mix.of(result.seed(), result.traceDigest());
     if (result.isFailed()) {
       failures.add(result);
@@ -55,6 +59,16 @@ public final class SimulationReport {
    */
   public synchronized long count(String what) {
     return counts.getOrDefault(what, 0L);
+  }
+
+  /** Returns how often a rare situation occurred in all runs together. */
+  public synchronized long count(Situation situation) {
+    return reached.times(situation);
+  }
+
+  /** Adds the rare situations of these runs to a total. */
+  public synchronized void addReachedTo(Reached total) {
+    total.addAll(reached);
   }
 
   /** Returns a one-line summary of the results. */

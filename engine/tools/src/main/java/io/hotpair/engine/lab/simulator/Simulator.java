@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.simulator;
 
+import io.hotpair.engine.lab.simulator.base.Reached;
 import io.hotpair.engine.lab.simulator.base.Trace;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.bugs.Focus;
@@ -166,10 +167,12 @@ public final class Simulator {
     }
     StringJoiner mix = new StringJoiner("\n");
     Map<String, Long> counts = new TreeMap<>();
+    Reached reached = new Reached();
     long answered = 0;
     for (SimRun cluster : clusters) {
       mix.add(cluster.parameters().toString());
       cluster.counts().forEach((what, count) -> counts.merge(what, count, Long::sum));
+      reached.addAll(cluster.reached());
       answered += cluster.history().answered();
     }
     SimRun first = clusters.get(0);
@@ -177,7 +180,7 @@ public final class Simulator {
         seed,
         new SimRunResult.Inputs(mix.toString(), first.took(), first.faults().happened()),
         violation,
-        new SimRunResult.Totals(first.nowNs(), answered, counts),
+        new SimRunResult.Totals(first.nowNs(), answered, counts, reached),
         trace.digest(),
         trace.lines());
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.lab.simulator.base.Mix;
+import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.bugs.Focus;
 import io.hotpair.engine.lab.simulator.cluster.BugInjector;
 import io.hotpair.engine.lab.simulator.cluster.SimWatchdog;
@@ -55,8 +56,12 @@ class SimulationTest {
             new SeedRange(FIRST_SEED, QUICK_SEEDS, THREADS, false),
             new SimulationOptions(RunKind.TRANSIENT, 2, 1, faults, UserService.NONE));
 
-    for (String event : List.of("splits", "truncations", "pauses")) {
-      assertTrue(report.count(event + " inside batches") >= 5, report::summary);
+    for (Situation inside :
+        List.of(
+            Situation.SPLIT_BATCH,
+            Situation.TRUNCATION_INSIDE_BATCH,
+            Situation.PAUSE_INSIDE_BATCH)) {
+      assertTrue(report.count(inside) >= 5, report::summary);
     }
   }
 
@@ -101,8 +106,8 @@ class SimulationTest {
   @Tag("slow")
   void shouldLoseOnlyWhatAnOperatorHasConfirmed() {
     SimulationReport report = run(RunKind.RECOVERY, 20, 2);
-    assertTrue(report.count("forced promotions") >= 10, report::summary);
-    assertTrue(report.count("journals set aside") >= 10, report::summary);
+    assertTrue(report.count(Situation.FORCED_PROMOTION) >= 10, report::summary);
+    assertTrue(report.count(Situation.JOURNAL_SET_ASIDE) >= 10, report::summary);
   }
 
   @Test
@@ -116,7 +121,7 @@ class SimulationTest {
         switches.count("partitioned switches that serve") >= 2 * QUICK_SEEDS, switches::summary);
     assertTrue(switches.count("reversed site switches") >= 10, switches::summary);
     SimulationReport losses = run(RunKind.SITE_LOSS, QUICK_SEEDS, 1);
-    assertTrue(losses.count("journals set aside") >= QUICK_SEEDS, losses::summary);
+    assertTrue(losses.count(Situation.JOURNAL_SET_ASIDE) >= QUICK_SEEDS, losses::summary);
   }
 
   @ParameterizedTest
@@ -141,9 +146,9 @@ class SimulationTest {
   @Tag("gate")
   void shouldPassFurtherRunsOfSystems(int watchdogs) {
     SimulationReport report = run(RunKind.SYSTEM, 80, watchdogs);
-    for (String event :
-        List.of(
-            "stops of links", "moves of links", "pruned outputs of links", "forced promotions")) {
+    assertTrue(report.count("pruned outputs of links") >= 5, report::summary);
+    for (Situation event :
+        List.of(Situation.LINK_STOPPED, Situation.LINK_MOVED, Situation.FORCED_PROMOTION)) {
       assertTrue(report.count(event) >= 5, report::summary);
     }
   }
@@ -160,8 +165,8 @@ class SimulationTest {
         run(
             new SeedRange(FIRST_SEED, QUICK_SEEDS, THREADS, false),
             new SimulationOptions(RunKind.TRANSIENT, nodes, 1, faults, UserService.NONE));
-    assertTrue(report.count("abandoned claims") > 0, report::summary);
-    assertTrue(report.count("view changes during a claim") > 0, report::summary);
+    assertTrue(report.count(Situation.ABANDONED_CLAIM) > 0, report::summary);
+    assertTrue(report.count(Situation.VIEW_CHANGE_DURING_CLAIM) > 0, report::summary);
   }
 
   @Test
@@ -173,7 +178,7 @@ class SimulationTest {
     for (long seed = 1; seed <= QUICK_SEEDS && gaps == 0; seed++) {
       SimRunResult result = Simulator.run(seed, focus, BugInjector.NONE);
       assertFalse(result.isFailed(), () -> result.seed() + ": " + result.violation());
-      gaps += result.totals().counts().getOrDefault("reported gaps in outputs", 0L);
+      gaps += result.totals().reached().times(Situation.OUTPUT_GAP);
     }
     assertTrue(gaps > 0, "no subscriber needed a lost output");
   }

@@ -2,6 +2,7 @@ package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.network.Frame;
 import io.hotpair.engine.lab.simulator.network.FrameEdits;
 import io.hotpair.journal.record.RecordFlyweight;
@@ -54,7 +55,7 @@ final class BatchSplits {
     random = null;
     boundaries.add(new Boundary(node.id(), last));
     sim.event(node.name(), "splits a batch after #", last);
-    sim.count("splits inside batches");
+    sim.reach(Situation.SPLIT_BATCH);
     send(node, FrameEdits.batchPart(frame, sequence -> sequence <= last));
     if (isIsolated) {
       sim.faults().silence(node);
@@ -64,7 +65,7 @@ final class BatchSplits {
 
   void onTruncated(SimNode node, long last) {
     if (boundaries.remove(new Boundary(node.id(), last))) {
-      sim.count("truncations inside batches");
+      sim.reach(Situation.TRUNCATION_INSIDE_BATCH);
     }
   }
 
@@ -75,7 +76,7 @@ final class BatchSplits {
         && last >= node.disk().first()
         && last < Math.min(node.protocol().committed(), node.disk().last())
         && sharesRun(node.disk().bytes(last), node.disk().bytes(last + 1))) {
-      sim.count("pauses inside batches");
+      sim.reach(Situation.PAUSE_INSIDE_BATCH);
     }
   }
 

@@ -2,6 +2,7 @@ package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.service.SimService;
@@ -86,7 +87,7 @@ final class EmbeddedClient {
   /** Holds a claim for one duty cycle, across view changes, or forever. */
   private void pause(Connection connection) {
     if (random.happens(0.1)) {
-      sim.count("abandoned claims");
+      sim.reach(Situation.ABANDONED_CLAIM);
       current = null;
       return;
     }
@@ -183,7 +184,7 @@ final class EmbeddedClient {
       if (version != seenVersion) {
         seenVersion = version;
         viewsToWait--;
-        sim.count("view changes during a claim");
+        sim.reach(Situation.VIEW_CHANGE_DURING_CLAIM);
       }
       if (viewsToWait > 0 && sim.faults().isInjecting()) {
         return false;

@@ -6,6 +6,7 @@ import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.state.LinkMove;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.RecordNumbers;
+import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.network.Frame;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
@@ -116,7 +117,7 @@ final class LinkChecks {
       throw new Violation(
           "decisions-count-once", move + " is committed at output " + last().number());
     }
-    target.count("moves of links");
+    target.reach(Situation.LINK_MOVED);
   }
 
   /** Checks a plan's claim that the source still has an output that the target has applied (R1). */
@@ -264,7 +265,7 @@ final class LinkChecks {
               });
     }
 
-    target.count("stops of links");
+    target.reach(Situation.LINK_STOPPED);
   }
 
   private Step positionOf(SimNode node) {

@@ -6,6 +6,7 @@ import io.hotpair.engine.kernel.node.membership.BlockedUpgrade;
 import io.hotpair.engine.kernel.node.membership.NodeState;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
+import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import io.hotpair.engine.protocol.View;
@@ -74,7 +75,7 @@ final class NodeTrace implements NodeEvents {
           node.name() + " got a snapshot of uncommitted records: " + sequence);
     }
     snapshots.onInstalled(sequence);
-    sim.count("installed snapshots");
+    sim.reach(Situation.SNAPSHOT_INSTALLED);
     event("continues from a snapshot at #", sequence);
   }
 

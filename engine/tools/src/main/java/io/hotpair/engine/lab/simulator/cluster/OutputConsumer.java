@@ -5,6 +5,7 @@ import io.hotpair.engine.kernel.client.QueryMode;
 import io.hotpair.engine.kernel.client.SessionListener;
 import io.hotpair.engine.kernel.client.Subscription;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
+import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.plan.InjectedBug;
@@ -82,7 +83,7 @@ final class OutputConsumer implements OutputMerge.Taker {
       throw new Violation("state-then-outputs", name + " gets another epoch for output " + number);
     }
     if (isStartingOver && stateNumber > number && !subscription.merge().isStopped()) {
-      sim.count("subscribers that start from a state");
+      sim.reach(Situation.SUBSCRIBER_FROM_STATE);
       number = stateNumber;
       epoch = last.epoch();
       subscription.restart(number, epoch);
@@ -174,7 +175,7 @@ final class OutputConsumer implements OutputMerge.Taker {
   @Override
   public boolean onGone(long from, long to) {
     sim.history().onOutputsMissing(name, streamId, from, to);
-    sim.count("reported gaps in outputs");
+    sim.reach(Situation.OUTPUT_GAP);
     if (hasLostOutputs()) {
       return false;
     }
@@ -194,7 +195,7 @@ final class OutputConsumer implements OutputMerge.Taker {
             || (sim.parameters().has(Fault.OTHER_PAIR) && reason.contains("2 clusters respond"))
             || reason.contains("its limit of 1 subscribers");
     if (hasLostOutputs()) {
-      sim.count("subscribers told of a lost history");
+      sim.reach(Situation.SUBSCRIBER_OF_LOST_HISTORY);
       rewind();
     } else if (!isExplained) {
       throw new Violation("outputs-exactly-once", name + " is sent nothing more: " + reason);

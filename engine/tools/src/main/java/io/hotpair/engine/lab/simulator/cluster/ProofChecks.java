@@ -3,6 +3,7 @@ package io.hotpair.engine.lab.simulator.cluster;
 import io.hotpair.engine.internal.snapshot.Disk;
 import io.hotpair.engine.internal.snapshot.SnapshotProof;
 import io.hotpair.engine.lab.simulator.base.Mix;
+import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.service.SimService;
@@ -78,7 +79,7 @@ final class ProofChecks {
       }
       case FAILED -> {
         hasPassed = false;
-        sim.count("failed snapshot proofs");
+        sim.reach(Situation.SNAPSHOT_PROOF_FAILED);
         if (isVersionFinal()) {
           node.disk().files().touch(FAILED);
         }

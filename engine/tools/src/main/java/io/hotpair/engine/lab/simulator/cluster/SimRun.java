@@ -1,8 +1,10 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.lab.simulator.base.Mix;
+import io.hotpair.engine.lab.simulator.base.Reached;
 import io.hotpair.engine.lab.simulator.base.SimClock;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.base.Trace;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.network.Frame;
@@ -79,6 +81,7 @@ public final class SimRun {
   private final boolean hasObserver;
   private final int firstLinkEndpoint;
   private final Map<String, Long> counts = new TreeMap<>();
+  private final Reached reached = new Reached();
   private Violation caught;
   private int hosts;
   private long faultPhaseNs = Long.MAX_VALUE;
@@ -295,6 +298,15 @@ public final class SimRun {
   /** Counts one occurrence of the named event, for the run's summary. */
   public void count(String what) {
     counts.merge(what, 1L, Long::sum);
+  }
+
+  /** Counts one occurrence of a rare situation. */
+  public void reach(Situation situation) {
+    reached.add(situation);
+  }
+
+  public Reached reached() {
+    return reached;
   }
 
   /** Counts a frame only if it is a batch of several entries. */

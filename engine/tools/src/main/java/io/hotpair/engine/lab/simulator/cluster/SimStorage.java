@@ -5,6 +5,7 @@ import io.hotpair.engine.internal.snapshot.Heap;
 import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.snapshot.SnapshotManager;
 import io.hotpair.engine.internal.storage.StoragePort;
+import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.plan.InjectedBug;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import io.hotpair.engine.lab.simulator.storage.SimFileAccess;
@@ -265,7 +266,7 @@ final class SimStorage implements StoragePort {
       if (!wasLow && !disk.isNearlyFull()) { // a catch-up may delete further outputs to make room
         RetentionChecks.beforePruningOutputs(sim, node, upTo);
       }
-      sim.count("pruned output segments");
+      sim.reach(Situation.OUTPUTS_PRUNED);
     }
   }
 }

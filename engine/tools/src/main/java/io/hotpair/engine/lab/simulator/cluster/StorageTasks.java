@@ -17,6 +17,7 @@ import io.hotpair.engine.kernel.node.NodeSetup;
 import io.hotpair.engine.kernel.node.membership.RepairTrigger;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.lab.simulator.plan.StorageParameters;
@@ -148,7 +149,7 @@ final class StorageTasks {
               .failure();
       sim.event(
           "operator", "skips record # on " + node.name() + ": " + thrown.getMessage(), sequence);
-      sim.count("skips");
+      sim.reach(Situation.SKIP);
     } catch (SnapshotException | JournalException | UncheckedIOException e) {
       // The operator tries again when the node has stopped at the record once more.
       sim.line("operator", "cannot skip: " + e.getMessage());
@@ -184,8 +185,8 @@ final class StorageTasks {
       }
       case "snapshotProofState" ->
           proofs.onTransition(SnapshotProof.State.valueOf((String) keyValues[3]));
-      case "repairing" -> sim.count("repairs from the peer");
-      case "historyGivenUp" -> sim.count("journals set aside");
+      case "repairing" -> sim.reach(Situation.REPAIR_FROM_PEER);
+      case "historyGivenUp" -> sim.reach(Situation.JOURNAL_SET_ASIDE);
       case "snapshotSkipped" -> hasUnusableSnapshot = true;
       case "divergence" -> {
         if (!node.hasFlippedBit()) {

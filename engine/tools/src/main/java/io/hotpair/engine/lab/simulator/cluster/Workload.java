@@ -4,6 +4,7 @@ import io.hotpair.engine.kernel.client.ClientSession;
 import io.hotpair.engine.kernel.client.QueryMode;
 import io.hotpair.engine.kernel.client.SessionListener;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.service.SimService;
@@ -134,7 +135,7 @@ final class Workload implements SessionListener {
       onNameRefused("it was released without a request");
     }
     isReleasing = false;
-    sim.count("released names");
+    sim.reach(Situation.NAME_RELEASED);
   }
 
   /** Submits what is due. With {@code isStopped}, only repeats earlier requests. */

@@ -11,6 +11,7 @@ import io.hotpair.engine.kernel.watchdog.status.Reason;
 import io.hotpair.engine.kernel.watchdog.status.Remedy;
 import io.hotpair.engine.kernel.watchdog.status.SpentDecisionException;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.cluster.Blackout;
 import io.hotpair.engine.lab.simulator.cluster.Remounts;
 import io.hotpair.engine.lab.simulator.cluster.SimNode;
@@ -290,7 +291,7 @@ public final class Recoveries {
           return plan.decision();
         });
     sim.require(() -> chosen.isUp() && chosen.protocol().isSequencing());
-    sim.count("forced promotions");
+    sim.reach(Situation.FORCED_PROMOTION);
     pause();
   }
 

@@ -1,6 +1,7 @@
 package io.hotpair.engine.lab.simulator.scripts;
 
 import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.cluster.ClientProcess;
 import io.hotpair.engine.lab.simulator.cluster.SimNode;
@@ -29,7 +30,7 @@ final class StandingBacklog {
     if (!sim.await(() -> gateway.awaitedByVisitors() == null, LIMIT_NS + gateway.inboxDelayNs())) {
       throw new Violation("backlog-is-no-failure", gateway.awaitedByVisitors());
     }
-    sim.count("standing backlogs");
+    sim.reach(Situation.STANDING_BACKLOG);
     clients.forEach(client -> client.flood(false));
     sim.processes().forEach(SimNode::repair);
     sim.requireRecovery();

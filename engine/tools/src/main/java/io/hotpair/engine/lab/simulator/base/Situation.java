@@ -1,0 +1,38 @@
+package io.hotpair.engine.lab.simulator.base;
+
+/**
+ * A rare situation that matters. No check can find a bug in a situation that no run reaches, so the
+ * gate fails if its runs miss one. To add one, call {@code SimRun.reach} where it occurs. About 15
+ * of the gate's runs should reach it, or an unrelated change can make all of them miss it.
+ */
+public enum Situation {
+  SPLIT_BATCH("a datagram ends inside a batch"),
+  TRUNCATION_INSIDE_BATCH("a journal is truncated inside a batch"),
+  PAUSE_INSIDE_BATCH("the apply stage's turn ends inside a batch"),
+  SNAPSHOT_INSTALLED("a joining replica installs the primary's snapshot"),
+  SNAPSHOT_PROOF_FAILED("a snapshot fails its proof"),
+  REPAIR_FROM_PEER("a node with corrupt files repairs itself from its peer"),
+  JOURNAL_SET_ASIDE("a node sets an abandoned history aside"),
+  SKIP("an operator skips a call that throws"),
+  OUTPUTS_PRUNED("retention deletes a segment of outputs"),
+  OUTPUT_GAP("a subscriber needs outputs that are deleted"),
+  SUBSCRIBER_OF_LOST_HISTORY("a subscriber has outputs of a lost history"),
+  SUBSCRIBER_FROM_STATE("a subscriber continues from a query's state"),
+  NAME_RELEASED("a client releases its name"),
+  ABANDONED_CLAIM("an in-process client never commits a claim"),
+  VIEW_CHANGE_DURING_CLAIM("the view changes while an in-process client holds a claim"),
+  FORCED_PROMOTION("an operator promotes a stale node"),
+  LINK_STOPPED("a link stops"),
+  LINK_MOVED("an operator moves a link"),
+  STANDING_BACKLOG("clients log in and subscribe during a standing backlog");
+
+  private final String description;
+
+  Situation(String description) {
+    this.description = description;
+  }
+
+  public String description() {
+    return description;
+  }
+}
