@@ -27,7 +27,7 @@
     </composite>
     <enum name="RecordKind" encodingType="uint8">
       <validValue name="OPERATION" description="An operation from a client.">1</validValue>
-      <validValue name="EPOCH_START" description="The first record of an epoch. The payload is EpochStart.">2</validValue>
+      <validValue name="EPOCH_START" description="The first record of an epoch. The payload is EpochStart. From rules version 11, the loss epoch (int64) follows if committed records may have been lost since the previous record.">2</validValue>
       <validValue name="ADMIT" description="From this record on, commits also wait for the joining replica. The payload is Admit.">3</validValue>
       <validValue name="CANCEL_ADMIT" description="Cancels an ADMIT record. The payload is Admit.">4</validValue>
       <validValue name="SESSION_OPEN" description="Opens a client's session. The payload is SessionOpened. From rules version 10, a remote client's session window (int32) follows.">5</validValue>

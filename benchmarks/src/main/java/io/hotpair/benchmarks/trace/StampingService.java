@@ -4,6 +4,7 @@ import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.node.ports.StageObserver.Stage;
 import io.hotpair.engine.service.CloseReason;
+import io.hotpair.engine.service.HistoryLoss;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
@@ -138,6 +139,16 @@ final class StampingService implements ReplicatedService, StageObserver {
   @Override
   public void onSkipped(SkippedEvent event) {
     service.onSkipped(event);
+  }
+
+  @Override
+  public void onHistoryLoss(HistoryLoss loss) {
+    service.onHistoryLoss(loss);
+  }
+
+  @Override
+  public void onHistoryLossSkipped(HistoryLoss loss) {
+    service.onHistoryLossSkipped(loss);
   }
 
   @Override

@@ -8,6 +8,10 @@ import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.replica.ReplicaContext;
 import io.hotpair.engine.replica.TestReplica;
 import io.hotpair.engine.service.ReplicatedService;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -119,6 +123,18 @@ final class TestNode implements AutoCloseable {
           runOnNewThread(replica::close)
               .whenComplete((none, error) -> ServiceInstances.discard(service));
       running = null;
+    }
+  }
+
+  /** Leaves an ended node without data. The old files stay nearby, for a failed test's analysis. */
+  void moveDirectoryAside() {
+    ending.join();
+    Path directory = Path.of(settings.get(Setting.DIR)).toAbsolutePath();
+    try {
+      Path aside = Files.createTempDirectory(directory.getParent(), "lost-");
+      Files.move(directory, aside.resolve(directory.getFileName()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -366,6 +366,35 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   }
 
   /**
+   * Loses acknowledged operations, as a disaster does. The primary serves alone while {@code
+   * lostWork} runs, and is then destroyed. A forced promotion makes the other node primary, so the
+   * service gets {@link ReplicatedService#onHistoryLoss}. This method returns once both nodes are
+   * hot again.
+   *
+   * <p>As in production, clients that have seen the lost history lose their sessions, and such
+   * subscribers are stopped. {@link #ask} opens a new session by itself.
+   *
+   * @param lostWork sends the operations that are to be lost. It may do nothing.
+   * @throws AssertionError if a step takes longer than a minute, or a node has failed
+   */
+  @NullMarked
+  public void loseHistory(Runnable lostWork) {
+    awaitHot();
+    int lost = primary();
+    int survivor = 1 - lost;
+    kill(survivor);
+    lostWork.run();
+    kill(lost);
+    CloseHelper.quietClose(client);
+    client = null;
+    restart(survivor);
+    await("the forced promotion is done", () -> watchdog.force(survivor));
+    nodes[lost].moveDirectoryAside();
+    restart(lost);
+    awaitHot();
+  }
+
+  /**
    * Suspends a running node's duty thread until {@link #resume}, like a long garbage collection
    * pause. The watchdog removes the node from the view after about 0.4 s, or after {@link
    * Setting#PATIENCE_FLOOR_US} if you set it higher.

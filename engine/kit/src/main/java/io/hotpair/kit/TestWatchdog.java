@@ -12,6 +12,7 @@ import io.hotpair.engine.protocol.View;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.concurrent.CompletionException;
 import org.agrona.CloseHelper;
 
 /**
@@ -54,6 +55,19 @@ final class TestWatchdog implements AutoCloseable {
    */
   View view() {
     return process.call(running::view);
+  }
+
+  /** Promotes a node by force. Returns false if the watchdog has not heard from that node yet. */
+  boolean force(int nodeId) {
+    try {
+      running.force(nodeId).join();
+      return true;
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof IllegalStateException) {
+        return false;
+      }
+      throw e;
+    }
   }
 
   /** Starts or stops dropping the packets that arrive on a port. */

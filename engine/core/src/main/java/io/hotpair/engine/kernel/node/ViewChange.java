@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.node;
 
 import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.StoredRegister;
@@ -10,6 +11,7 @@ import io.hotpair.engine.kernel.node.ports.NodeEvents;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
 import io.hotpair.engine.kernel.node.sessions.IngressFeed;
+import io.hotpair.engine.kernel.state.LossField;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.Journal;
@@ -41,7 +43,7 @@ final class ViewChange {
   private final Durability durability;
   private final RolePublisher role;
   private final SwitchoverDelay switchoverDelay;
-  private final Runnable syncStoredView;
+  private final @Nullable StoredRegister register;
   private long installedNs;
 
   ViewChange(
@@ -59,12 +61,12 @@ final class ViewChange {
     this.role = role;
     this.durability = durability;
     this.switchoverDelay = switchoverDelay;
+    this.register = register;
     nodeId = protocol.self().nodeId();
     journal = ports.journal();
     output = ports.network();
     events = ports.events();
     nanoClock = ports.clocks().monotonic();
-    syncStoredView = register == null ? () -> {} : register::force;
   }
 
   /**
@@ -174,7 +176,9 @@ final class ViewChange {
   private void syncIfDue(View view) {
     if (durability.isForceDue(view, view.primaryId() == nodeId)) {
       journal.force();
-      syncStoredView.run();
+      if (register != null) {
+        register.force();
+      }
     }
   }
 
@@ -192,18 +196,33 @@ final class ViewChange {
    * repeatedly.
    */
   void startEpochIfDue() {
-    if (protocol.isEpochStartDue()
-        && pipeline.isReplayed()
-        && pipeline
-            .publisher()
-            .epochStart(
-                protocol.view(), journal.epochs().lastEpoch(), nodeId, protocol.incarnation())) {
-      assert protocol.view().epoch() > journal.epochs().lastEpoch() : "an epoch starts once";
+    if (!protocol.isEpochStartDue() || !pipeline.isReplayed()) {
+      return;
+    }
+    View view = protocol.view();
+    long previous = journal.epochs().lastEpoch();
+    long loss = lossBetween(previous, view.epoch());
+    if (pipeline.publisher().epochStart(view, previous, loss, nodeId, protocol.incarnation())) {
       protocol.onEpochStarted();
       boolean isNewCluster = journal.lastSequence() == journal.epochs().size(); // only EpochStarts
       if (isNewCluster) {
-        pipeline.rules().begin(protocol.view());
+        pipeline.rules().begin(view);
       }
     }
+  }
+
+  /**
+   * Returns the loss epoch that the service must still learn of, or {@link LossField#NONE} (H1). A
+   * journal that has reached the loss epoch has also reported it, in the record that reached it.
+   */
+  private long lossBetween(long previousEpoch, long epoch) {
+    long lossEpoch = register == null ? LossField.NONE : register.kept().lossEpoch();
+    if (lossEpoch <= previousEpoch || lossEpoch > epoch) {
+      return LossField.NONE;
+    }
+    pipeline.journalAll(); // the last RULES record may still wait in the ring
+    return RulesFeature.LOSSES_ARE_REPORTED.isIn(pipeline.rules().inForce())
+        ? lossEpoch
+        : LossField.NONE;
   }
 }

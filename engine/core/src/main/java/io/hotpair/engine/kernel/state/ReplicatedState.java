@@ -4,6 +4,7 @@ import io.hotpair.engine.kernel.model.Generations;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.service.CloseReason;
+import io.hotpair.engine.service.HistoryLoss;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ReplicatedService;
@@ -119,7 +120,8 @@ public final class ReplicatedState implements ServiceContext {
       case LINK_MOVE -> onLinkMove(record);
       case TIMER -> onTimer(RecordNumbers.timerId(record), record.timestampNs());
       case RULES -> onRulesRecord(record);
-      case EPOCH_START, ADMIT, CANCEL_ADMIT, OUTPUT, QUERY, NULL_VAL -> {
+      case EPOCH_START -> onEpochStart(record);
+      case ADMIT, CANCEL_ADMIT, OUTPUT, QUERY, NULL_VAL -> {
         // These records do not affect the service.
       }
     }
@@ -243,7 +245,7 @@ public final class ReplicatedState implements ServiceContext {
     return calls.failedAt();
   }
 
-  /** Describes the session or the timer whose callback threw at {@link #failedAt}. */
+  /** Describes the session, timer or loss whose callback threw at {@link #failedAt}. */
   public String failedSender() {
     return calls.failedSender(senders);
   }
@@ -314,6 +316,14 @@ public final class ReplicatedState implements ServiceContext {
       if (!session.isClosedByService()) { // a client that is turned away must not see an open name
         output.onNameReply(session, record.sequence(), reply);
       }
+      senders.finishClosing(record.timestampNs());
+    }
+  }
+
+  private void onEpochStart(Operation record) {
+    long lossEpoch = LossField.of(record.buffer(), record.offset(), record.length());
+    if (lossEpoch != LossField.NONE) {
+      calls.onHistoryLoss(new HistoryLoss(lossEpoch, record.sequence() - 1, record.timestampNs()));
       senders.finishClosing(record.timestampNs());
     }
   }

@@ -1,6 +1,8 @@
 package io.hotpair.engine.kernel.state;
 
+import io.hotpair.engine.kernel.model.ViewNumbers;
 import io.hotpair.engine.service.CloseReason;
+import io.hotpair.engine.service.HistoryLoss;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.SkippedEvent;
@@ -11,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Calls the service for a {@link ReplicatedState}. It gives the service clean buffers (S1), turns a
@@ -34,14 +37,33 @@ final class ServiceCalls {
   private long sequence;
   private int callCount;
 
-  /** The event whose callback is running, or null. It stays set if the service throws anything. */
-  private Kind running;
+  /** The callback that is running, or null. It stays set if the service throws anything. */
+  private Callback running;
 
-  /** The session or timer of the latest event. */
+  /** The session, timer or loss epoch of the latest event. */
   private long eventId;
 
   private boolean isReportingSkip;
   private boolean isChangingVersion;
+
+  /** The callbacks that a record can cause, and an operator can skip. */
+  private enum Callback {
+    OPERATION("onOperation", Kind.OPERATION),
+    TIMER("onTimer", Kind.TIMER),
+    SESSION_OPEN("onSessionOpen", Kind.SESSION_OPEN),
+    SESSION_NAMED("onSessionNamed", Kind.SESSION_NAMED),
+    SESSION_CLOSE("onSessionClose", Kind.SESSION_CLOSE),
+    /** It has no {@link Kind}, because a new one would break the services that switch over all. */
+    HISTORY_LOSS("onHistoryLoss", null);
+
+    private final String method;
+    private final @Nullable Kind kind;
+
+    Callback(String method, @Nullable Kind kind) {
+      this.method = method;
+      this.kind = kind;
+    }
+  }
 
   ServiceCalls(ReplicatedService service, HostFailure hostFailure) {
     this.service = service;
@@ -77,12 +99,12 @@ final class ServiceCalls {
     return skips.get().contains(epoch, sequence, callCount++);
   }
 
-  private void reportSkip(Kind kind, long timestampNs, Operation operation) {
+  private void reportSkip(Callback skipped, long timestampNs, Operation operation) {
     if (areSkipsReported && !isNextSkipped()) {
-      running = kind;
+      running = skipped;
       isReportingSkip = true;
       try {
-        service.onSkipped(new SkippedEvent(kind, eventId, timestampNs, operation));
+        service.onSkipped(new SkippedEvent(skipped.kind, eventId, timestampNs, operation));
       } finally {
         hostFailure.rethrow();
       }
@@ -104,10 +126,10 @@ final class ServiceCalls {
     sequence = operation.sequence();
     eventId = operation.sessionId();
     if (isNextSkipped()) {
-      reportSkip(Kind.OPERATION, operation.timestampNs(), seen);
+      reportSkip(Callback.OPERATION, operation.timestampNs(), seen);
       return 0;
     }
-    running = Kind.OPERATION;
+    running = Callback.OPERATION;
     int length;
     try {
       length = service.onOperation(seen, answer);
@@ -146,19 +168,19 @@ final class ServiceCalls {
   }
 
   void onSessionOpen(long sessionId, long timestampNs) {
-    run(Kind.SESSION_OPEN, sessionId, timestampNs, null, null);
+    run(Callback.SESSION_OPEN, sessionId, timestampNs, null, null);
   }
 
   void onSessionClose(long sessionId, long timestampNs) {
-    run(Kind.SESSION_CLOSE, sessionId, timestampNs, null, null);
+    run(Callback.SESSION_CLOSE, sessionId, timestampNs, null, null);
   }
 
   void onSessionClose(long sessionId, long timestampNs, CloseReason reason) {
-    run(Kind.SESSION_CLOSE, sessionId, timestampNs, null, reason);
+    run(Callback.SESSION_CLOSE, sessionId, timestampNs, null, reason);
   }
 
   void onSessionNamed(long sessionId, String name, long timestampNs) {
-    run(Kind.SESSION_NAMED, sessionId, timestampNs, name, null);
+    run(Callback.SESSION_NAMED, sessionId, timestampNs, name, null);
   }
 
   void onRulesVersion(int version) {
@@ -172,19 +194,19 @@ final class ServiceCalls {
   }
 
   void onTimer(long correlationId, long timestampNs) {
-    run(Kind.TIMER, correlationId, timestampNs, null, null);
+    run(Callback.TIMER, correlationId, timestampNs, null, null);
   }
 
   /** Takes no lambda, because linking one stalls the first session for milliseconds. */
-  private void run(Kind kind, long id, long timestampNs, String name, CloseReason reason) {
+  private void run(Callback callback, long id, long timestampNs, String name, CloseReason reason) {
     eventId = id;
     if (isNextSkipped()) {
-      reportSkip(kind, timestampNs, null);
+      reportSkip(callback, timestampNs, null);
       return;
     }
-    running = kind;
+    running = callback;
     try {
-      switch (kind) {
+      switch (callback) {
         case SESSION_OPEN -> service.onSessionOpen(id, timestampNs);
         case SESSION_NAMED -> service.onSessionNamed(id, name, timestampNs);
         case SESSION_CLOSE -> {
@@ -195,12 +217,33 @@ final class ServiceCalls {
           }
         }
         case TIMER -> service.onTimer(id, timestampNs);
-        case OPERATION -> throw new IllegalArgumentException("an operation needs an answer");
+        case OPERATION, HISTORY_LOSS -> throw new IllegalArgumentException(callback.method);
       }
     } finally {
       hostFailure.rethrow();
     }
     running = null;
+  }
+
+  void onHistoryLoss(HistoryLoss loss) {
+    eventId = loss.epoch();
+    boolean isSkipped = isNextSkipped();
+    if (isSkipped && isNextSkipped()) {
+      return;
+    }
+    running = Callback.HISTORY_LOSS;
+    isReportingSkip = isSkipped;
+    try {
+      if (isSkipped) {
+        service.onHistoryLossSkipped(loss);
+      } else {
+        service.onHistoryLoss(loss);
+      }
+    } finally {
+      hostFailure.rethrow();
+    }
+    running = null;
+    isReportingSkip = false;
   }
 
   void readSnapshot(SnapshotInput snapshot) {
@@ -228,21 +271,19 @@ final class ServiceCalls {
 
   /** Returns the name of the callback that has thrown. */
   String failedCallback() {
-    return isReportingSkip
-        ? "onSkipped"
-        : switch (running) {
-          case OPERATION -> "onOperation";
-          case TIMER -> "onTimer";
-          case SESSION_OPEN -> "onSessionOpen";
-          case SESSION_NAMED -> "onSessionNamed";
-          case SESSION_CLOSE -> "onSessionClose";
-        };
+    if (!isReportingSkip) {
+      return running.method;
+    }
+    return running == Callback.HISTORY_LOSS ? "onHistoryLossSkipped" : "onSkipped";
   }
 
-  /** Describes the timer or the session whose callback has thrown. */
+  /** Describes the timer, the loss or the session whose callback has thrown. */
   String failedSender(ServiceSessions sessions) {
-    if (running == Kind.TIMER) {
+    if (running == Callback.TIMER) {
       return "timer " + eventId;
+    }
+    if (running == Callback.HISTORY_LOSS) {
+      return "the possible loss of history before epoch " + ViewNumbers.format(eventId);
     }
     Session session = sessions.find(eventId);
     return session == null ? "session " + eventId : session.sender();

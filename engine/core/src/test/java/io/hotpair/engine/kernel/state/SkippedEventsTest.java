@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.service.CloseReason;
+import io.hotpair.engine.service.HistoryLoss;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SkippedEvent;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SkippedEventsTest {
   private static final long SESSION = 7;
   private static final long TIMER = 9;
+  private static final long LOSS_EPOCH = 5;
 
   private final List<String> calls = new ArrayList<>();
   private SkipTable skips = SkipTable.NONE;
@@ -77,13 +79,24 @@ class SkippedEventsTest {
     }
 
     @Override
+    public void onHistoryLoss(HistoryLoss loss) {
+      call("onHistoryLoss");
+    }
+
+    @Override
+    public void onHistoryLossSkipped(HistoryLoss loss) {
+      call("onHistoryLossSkipped");
+      calls.add(loss.toString());
+    }
+
+    @Override
     public void onSkipped(SkippedEvent event) {
       call("onSkipped");
       calls.add(event.kind() + " " + event.id() + (event.operation() == null ? "" : " with bytes"));
     }
   }
 
-  /** Replays five records, and skips each call that throws, as an operator would. */
+  /** Replays the records, and skips each call that throws, as an operator would. */
   private ReplicatedState replay(int rules, String... callbacks) {
     throwing = List.of(callbacks);
     for (int attempt = 0; attempt < 9; attempt++) {
@@ -97,14 +110,16 @@ class SkippedEventsTest {
       } catch (IllegalStateException e) {
         assertTrue(state.isInDoubt());
         assertEquals(e.getMessage(), state.failedCallback());
-        assertTrue(state.failedSender().matches("timer 9|session 7.*"), state.failedSender());
+        assertTrue(
+            state.failedSender().matches("timer 9|session 7.*|.* before epoch 5"),
+            state.failedSender());
         skips = skips.with(List.of(new Skip(1, state.failedAt(), state.failedCall())));
       }
     }
     throw new AssertionError("the skips have no effect: " + skips);
   }
 
-  private static void applyAll(ReplicatedState state) {
+  private void applyAll(ReplicatedState state) {
     state.at(1, 1, 0);
     state.onSessionOpen(SESSION, 1, "", 0);
     apply(
@@ -116,6 +131,11 @@ class SkippedEventsTest {
     apply(state, 3, RecordKind.TIMER, TIMER, new UnsafeBuffer(new byte[0]));
     apply(state, 4, RecordKind.OPERATION, 1, new UnsafeBuffer(new byte[1]));
     apply(state, 5, RecordKind.SESSION_CLOSE, 1, CloseRecord.encode(CloseReason.CLIENT));
+    if (throwing.contains("onHistoryLoss")) {
+      UnsafeBuffer payload = new UnsafeBuffer(new byte[LossField.payloadLength(LOSS_EPOCH)]);
+      LossField.put(payload, 0, LOSS_EPOCH);
+      apply(state, 6, RecordKind.EPOCH_START, 0, payload);
+    }
   }
 
   private static void apply(
@@ -152,6 +172,16 @@ class SkippedEventsTest {
 
     assertEquals(List.of(new Skip(1, 4, 1), new Skip(1, 4, 2)), skips.rows());
     assertEquals(List.of("onSessionOpen", "onSessionNamed", "onTimer", "onOperation"), calls);
+  }
+
+  @Test
+  void shouldSkipTheReportOfALossAndThenItsReplacement() {
+    replay(ReplicatedState.RULES, "onHistoryLoss");
+    assertEquals(new HistoryLoss(LOSS_EPOCH, 5, 0).toString(), calls.get(calls.size() - 1));
+
+    replay(ReplicatedState.RULES, "onHistoryLoss", "onHistoryLossSkipped");
+    assertEquals(List.of(new Skip(1, 6, 0), new Skip(1, 6, 1)), skips.rows());
+    assertEquals("onSessionClose", calls.get(calls.size() - 1));
   }
 
   @Test

@@ -60,7 +60,7 @@ final class OrderCheck {
     if (record.epoch() == epoch) {
       throw damage(scan, "begins epoch %d again", epoch);
     }
-    if (record.payloadLength() != EpochStartDecoder.BLOCK_LENGTH) {
+    if (record.payloadLength() < EpochStartDecoder.BLOCK_LENGTH) {
       throw damage(scan, "is an EpochStart of %d bytes", record.payloadLength());
     }
     long named = RecordText.epochStart(record).previousEpoch();

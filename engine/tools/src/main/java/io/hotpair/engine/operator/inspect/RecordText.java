@@ -5,6 +5,7 @@ import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.state.LinkMove;
 import io.hotpair.engine.kernel.state.LinkSession;
+import io.hotpair.engine.kernel.state.LossField;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.kernel.state.RecordNumbers;
 import io.hotpair.engine.kernel.state.RulesRecord;
@@ -141,7 +142,7 @@ final class RecordText {
   static boolean hasForm(RecordFlyweight record) {
     int length = record.payloadLength();
     return switch (record.kind()) {
-      case EPOCH_START -> length == EpochStartDecoder.BLOCK_LENGTH;
+      case EPOCH_START -> length == LossField.payloadLength(lossEpoch(record));
       case ADMIT, CANCEL_ADMIT -> length == AdmitDecoder.BLOCK_LENGTH;
       case RULES -> length >= RulesDecoder.BLOCK_LENGTH;
       case SESSION_OPEN -> {
@@ -159,6 +160,10 @@ final class RecordText {
       case SESSION_CLOSE -> length <= 1;
       case OPERATION, TIMER, NULL_VAL -> length == 0;
     };
+  }
+
+  private static long lossEpoch(RecordFlyweight record) {
+    return LossField.of(record.buffer(), record.payloadOffset(), record.payloadLength());
   }
 
   private static int window(RecordFlyweight record) {
@@ -181,6 +186,9 @@ final class RecordText {
             .put("primaryId", start.primaryId());
         if (start.isForced() == 1) {
           json.put("forced", true);
+        }
+        if (lossEpoch(record) != LossField.NONE) {
+          json.put("lossEpoch", lossEpoch(record));
         }
       }
       case ADMIT, CANCEL_ADMIT -> {

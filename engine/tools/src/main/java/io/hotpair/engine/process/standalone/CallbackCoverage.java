@@ -26,6 +26,8 @@ public final class CallbackCoverage {
           "onSessionClose",
           "onRulesVersion",
           "onSkipped",
+          "onHistoryLoss",
+          "onHistoryLossSkipped",
           WRITE_SNAPSHOT,
           READ_SNAPSHOT);
 

@@ -1,6 +1,7 @@
 package io.hotpair.engine.process.standalone;
 
 import io.hotpair.engine.service.CloseReason;
+import io.hotpair.engine.service.HistoryLoss;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
@@ -95,6 +96,18 @@ record CoveredService(ReplicatedService service, CallbackCoverage coverage)
   public void onSkipped(SkippedEvent event) {
     coverage.reach("onSkipped");
     service.onSkipped(event);
+  }
+
+  @Override
+  public void onHistoryLoss(HistoryLoss loss) {
+    coverage.reach("onHistoryLoss");
+    service.onHistoryLoss(loss);
+  }
+
+  @Override
+  public void onHistoryLossSkipped(HistoryLoss loss) {
+    coverage.reach("onHistoryLossSkipped");
+    service.onHistoryLossSkipped(loss);
   }
 
   @Override

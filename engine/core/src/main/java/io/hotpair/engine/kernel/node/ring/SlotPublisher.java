@@ -4,6 +4,7 @@ import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.CloseRecord;
 import io.hotpair.engine.kernel.state.LinkMove;
+import io.hotpair.engine.kernel.state.LossField;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.kernel.state.WindowField;
 import io.hotpair.engine.protocol.Member;
@@ -209,17 +210,20 @@ public final class SlotPublisher {
   /**
    * Publishes an EpochStart record for sequencing. Its client sequence field carries the view's
    * version.
+   *
+   * @param lossEpoch the loss that the record reports to the service, or {@link LossField#NONE}.
    */
-  public boolean epochStart(View view, long previousEpoch, int nodeId, long incarnation) {
+  public boolean epochStart(
+      View view, long previousEpoch, long lossEpoch, int nodeId, long incarnation) {
     assert view.epoch() > previousEpoch && view.primaryId() == nodeId
         : "a primary starts a higher epoch";
     long position = ring.tryClaim();
     if (position == OperationRing.FULL) {
       return false;
     }
-    RingSlot slot =
-        claimed(
-            position, RecordKind.EPOCH_START, 0, view.version(), EpochStartEncoder.BLOCK_LENGTH);
+    int length = LossField.payloadLength(lossEpoch);
+    RingSlot slot = claimed(position, RecordKind.EPOCH_START, 0, view.version(), length);
+    LossField.put(slot.buffer(), RecordLayout.PAYLOAD_OFFSET, lossEpoch);
     epochStart
         .wrap(slot.buffer(), RecordLayout.PAYLOAD_OFFSET)
         .version(view.version())

@@ -29,7 +29,7 @@ class OperationRingTest {
     assertTrue(taken > SIZE / 2 && taken < SIZE, "records taken: " + taken);
     assertEquals(0, ring.freeForRecords());
     View view = new View(2, 2, 0, List.of(new Member(0, 1)));
-    assertTrue(publisher.epochStart(view, 1, 0, 1));
+    assertTrue(publisher.epochStart(view, 1, 0, 0, 1));
   }
 
   @Test

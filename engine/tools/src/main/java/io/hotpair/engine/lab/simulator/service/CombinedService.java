@@ -2,6 +2,7 @@ package io.hotpair.engine.lab.simulator.service;
 
 import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.service.CloseReason;
+import io.hotpair.engine.service.HistoryLoss;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
@@ -109,6 +110,12 @@ public final class CombinedService implements ReplicatedService {
   @Override
   public void onSkipped(SkippedEvent event) {
     own.onSkipped(event);
+  }
+
+  @Override
+  public void onHistoryLoss(HistoryLoss loss) {
+    own.onHistoryLoss(loss);
+    guest.onHistoryLoss(loss);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.BytesOperation;
+import io.hotpair.engine.kernel.state.LossField;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.engine.lab.simulator.base.Mix;
@@ -14,6 +15,7 @@ import io.hotpair.engine.process.standalone.SenderSessions;
 import io.hotpair.engine.process.standalone.ServiceRun;
 import io.hotpair.engine.process.standalone.StateWatch;
 import io.hotpair.engine.service.CloseReason;
+import io.hotpair.engine.service.HistoryLoss;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.Sender;
@@ -143,6 +145,17 @@ final class Guest {
   void onSessionClose(long client, long timestampNs, CloseReason reason) {
     Timer before = begin(timestampNs);
     sessions.disconnect(client, reason);
+    followTimer(before);
+  }
+
+  void onHistoryLoss(HistoryLoss loss) {
+    Timer before = begin(loss.timestampNs());
+    UnsafeBuffer payload = new UnsafeBuffer(new byte[LossField.payloadLength(loss.epoch())]);
+    LossField.put(payload, 0, loss.epoch());
+    apply(
+        "a loss of history",
+        RecordKind.EPOCH_START,
+        new BytesOperation().wrap(payload, 0, payload.capacity()));
     followTimer(before);
   }
 
