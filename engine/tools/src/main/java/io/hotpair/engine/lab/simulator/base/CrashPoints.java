@@ -4,10 +4,33 @@ package io.hotpair.engine.lab.simulator.base;
  * Counts the points within a step at which a process can crash, and tracks the step's elapsed time.
  */
 public final class CrashPoints {
+  private final Runnable fsyncWait;
   private int countdown;
   private boolean isPowerLoss;
   private boolean hasCrashed;
   private long spentNs;
+
+  /** Creates the crash points of a process outside the run, whose fsyncs take no time. */
+  public CrashPoints() {
+    this(() -> {});
+  }
+
+  /** {@code fsyncWait} blocks the calling thread for the time of one fsync. */
+  public CrashPoints(Runnable fsyncWait) {
+    this.fsyncWait = fsyncWait;
+  }
+
+  /** Lets the time of an fsync pass. The caller makes its data durable only afterwards. */
+  public void awaitFsync() {
+    requireAlive();
+    fsyncWait.run();
+    pass();
+  }
+
+  /** Makes every further crash point throw, because the process was killed from outside. */
+  public void kill() {
+    hasCrashed = true;
+  }
 
   /** Makes the process crash when it has passed {@code atPoint} more crash points. */
   public void arm(int atPoint, boolean losesPower) {

@@ -51,10 +51,12 @@ public final class Focuses {
           FORGET_TO_FORCE_WHAT_IT_HOLDS_WHEN_LEFT_ALONE,
           APPLY_BEFORE_FORCING_WHEN_ALONE,
           SEND_BEFORE_FORCING_WHEN_ALONE ->
-          detectedBy("one-operation-per-sequence")
+          detectedBy("committed-is-fsynced")
               .durability(Durability.FORCED_WHEN_ALONE)
               .scenario(Scenarios::losePowerAlone);
-      case COMMIT_BEFORE_THE_PRIMARYS_FSYNC, OVERLAP_FSYNCS_WITH_A_MAPPED_STANDBY ->
+      case OVERLAP_FSYNCS_WITH_A_MAPPED_STANDBY ->
+          detectedBy("sent-is-fsynced", Fault.CRASH_INSIDE).durability(Durability.FORCED);
+      case COMMIT_BEFORE_THE_PRIMARYS_FSYNC ->
           detectedBy("committed-is-fsynced", Fault.CRASH_INSIDE).durability(Durability.FORCED);
       case FORGET_TO_FORCE_A_CUT ->
           detectedBy("register-is-newest")

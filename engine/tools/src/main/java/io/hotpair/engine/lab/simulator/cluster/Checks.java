@@ -278,6 +278,7 @@ public final class Checks {
     }
     if (committed > checkedCommitted[id]) {
       checkHolds(node, committed);
+      DurabilityChecks.onCommitted(sim, node, committed);
       sim.event(node.name(), "has committed #", committed);
     }
     checkedCommitted[id] = committed;

@@ -163,12 +163,19 @@ final class NodeProcess {
     } finally {
       timestamps.afterCycle();
     }
-    if (cyclesToShutdown > 0 && --cyclesToShutdown == 0 && sim.faults().isInjecting()) {
+    // A shutdown waits for the background threads.
+    boolean isShutdownNear = cyclesToShutdown > 0 && !node.isInFsync();
+    if (isShutdownNear && --cyclesToShutdown == 0 && sim.faults().isInjecting()) {
       sim.event(node.name(), "shuts down");
       sim.checks().afterStep(node);
       storage.takeLastSnapshot(pipeline);
       throw new SimulatedCrash(false);
     }
+  }
+
+  /** Checks the records of a duty cycle that is not over yet. */
+  void checkTimestamps() {
+    timestamps.afterCycle();
   }
 
   void shutDownAfter(int cycles) {
@@ -198,34 +205,38 @@ final class NodeProcess {
     if (adapters.registration().isRegistered()) {
       adapters.heartbeats().onDuty(streams.control(), node.monotonicNs());
     }
-    if (random.happens(0.2) && node.threads().isWritingInBackground()) {
-      keeper.flush();
-      if (random.happens(0.1)) {
-        pipeline.links().syncJournal();
-      }
-    }
     apply();
-    runBackgroundThreads();
+    storage.stopIfRepairIsDue();
     if (pipeline.joinProgress().isJoining() && random.happens(0.1)) {
       sim.event(node.name(), "is joining: " + pipeline.joinProgress().sample().phase());
     }
   }
 
-  private void runBackgroundThreads() {
+  /** Gives some background threads a turn. Further duty cycles run during their fsyncs. */
+  void runBackgroundThreads() {
     if (random.happens((double) sim.parameters().stepNs() / sim.parameters().writeBackNs())) {
       node.disk().writeBack();
+    }
+    if (random.happens(0.2) && node.threads().isWritingInBackground()) {
+      node.run(SimThreads.Name.KEEPER, this::runKeeperThread);
     }
     double share = sim.parameters().storage().threadShare();
     int usualTurns = random.happens(share) ? 1 : 0;
     for (long turns = node.threads().outputTurns(sim.nowNs(), usualTurns); turns > 0; turns--) {
-      storage.runOutputThread();
+      node.run(SimThreads.Name.OUTPUTS, storage::runOutputThread);
     }
     // Making room matters only in the few steps during which a copy is incomplete.
     boolean hasTurn = random.happens(share) || node.disk().isNearlyFull();
     if (hasTurn && node.threads().isTakingSnapshots(sim.nowNs())) {
-      storage.runSnapshotThread();
+      node.run(SimThreads.Name.SNAPSHOTS, storage::runSnapshotThread);
     }
-    storage.stopIfRepairIsDue();
+  }
+
+  private void runKeeperThread() {
+    keeper.flush();
+    if (random.happens(0.1)) {
+      pipeline.links().syncJournal();
+    }
   }
 
   private void apply() {

@@ -11,6 +11,7 @@ import io.hotpair.engine.lab.simulator.plan.InjectedBug;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.record.EpochTable;
+import io.hotpair.transport.frame.ClusterId;
 
 /** One process's access to the MEMBERSHIP and VIEW files of a simulated directory. */
 final class SimDirectory implements MembershipKeeper.Store, StoredRegister.Store {
@@ -19,6 +20,22 @@ final class SimDirectory implements MembershipKeeper.Store, StoredRegister.Store
   private final SimDisk disk;
   private final BugInjector injector;
   private long registerId;
+
+  /** The content of MEMBERSHIP that is being fsynced, or null. */
+  private Membership pending;
+
+  private record Membership(long clusterId, long registerId, long version) {
+    /**
+     * In production, a lock makes a second writer wait, and then build on the first one's values. A
+     * simulated thread cannot wait for one that is further down the stack.
+     */
+    Membership after(Membership earlier) {
+      return new Membership(
+          clusterId == ClusterId.UNKNOWN ? earlier.clusterId : clusterId,
+          Math.max(registerId, earlier.registerId),
+          Math.max(version, earlier.version));
+    }
+  }
 
   SimDirectory(SimRun sim, SimNode node) {
     this.sim = sim;
@@ -79,9 +96,20 @@ final class SimDirectory implements MembershipKeeper.Store, StoredRegister.Store
 
   @Override
   public void keep(long clusterId, long nextRegisterId, long version) {
-    boolean isForgotten = injector.injects(InjectedBug.FORGET_A_PROMISE) && disk.registerId() != 0;
-    disk.keep(clusterId, isForgotten ? disk.registerId() : nextRegisterId, version);
-    registerId = nextRegisterId;
+    Membership next = new Membership(clusterId, nextRegisterId, version);
+    if (next.equals(new Membership(clusterId(), registerId, version()))) {
+      return;
+    }
+    pending = pending == null ? next : next.after(pending);
+    node.points().awaitFsync();
+    if (pending != null) {
+      boolean isForgotten =
+          injector.injects(InjectedBug.FORGET_A_PROMISE) && disk.registerId() != 0;
+      registerId = pending.registerId();
+      disk.keep(
+          pending.clusterId(), isForgotten ? disk.registerId() : registerId, pending.version());
+      pending = null;
+    }
   }
 
   @Override
@@ -98,7 +126,7 @@ final class SimDirectory implements MembershipKeeper.Store, StoredRegister.Store
   @Override
   public void force() {
     if (!isForced()) {
-      disk.kept().force();
+      disk.kept().force(node.points());
     }
   }
 

@@ -37,7 +37,8 @@ public final class SimNode {
   private final SimRandom random;
   private final IncarnationHistory past = new IncarnationHistory();
   private final List<SimDisk> usedDisks = new ArrayList<>();
-  private final CrashPoints points = new CrashPoints();
+  private final SimThreads scheduler;
+  private final CrashPoints points;
   private final SimPeerSearch search;
   private final NodeServices services;
   private final NodeExits exits;
@@ -74,6 +75,8 @@ public final class SimNode {
     services = new NodeServices(sim, this);
     exits = new NodeExits(sim, this, random);
     threads = new ThreadFaults(random);
+    scheduler = new SimThreads(sim, random.split(), () -> this.disk.takesNs(), this::beforeFsync);
+    points = scheduler.points();
     usedDisks.add(disk);
     configuration = sim.parameters().deployment().configuration();
     name = "node-" + id + (endpoint == id ? "" : "'" + endpoint);
@@ -128,10 +131,7 @@ public final class SimNode {
       }
       return;
     }
-    try {
-      work();
-    } catch (RuntimeException e) {
-      exits.onError(e, process.storage());
+    if (!run(SimThreads.Name.DUTY_CYCLE, this::work)) {
       return;
     }
     sim.checks().afterStep(this);
@@ -140,7 +140,45 @@ public final class SimNode {
     cycleEndNs = localNs();
     long stepNs = sim.parameters().stepNs();
     // As in production, the media driver of an idle node takes longer to notice a message.
-    nextNs = localNs() + random.about(pipeline().isIdle() ? stepNs + stepNs / 8 : stepNs);
+    long pauseNs = random.about(pipeline().isIdle() ? stepNs + stepNs / 8 : stepNs);
+    nextNs = Math.max(nextNs, localNs() + pauseNs); // a stall may have begun during an fsync
+    process.runBackgroundThreads();
+  }
+
+  /** Gives a thread a turn, unless it is in an fsync. Returns whether the turn was completed. */
+  boolean run(SimThreads.Name thread, Runnable turn) {
+    if (!isUp || scheduler.isBlocked(thread)) {
+      return false;
+    }
+    try {
+      scheduler.run(thread, turn);
+      points.requireAlive();
+      return true;
+    } catch (RuntimeException e) {
+      if (isUp) {
+        exits.onError(e, process.storage());
+      } else {
+        points.disarm(); // the process has died during this thread's fsync
+      }
+      return false;
+    }
+  }
+
+  /** Other processes are about to act on what this duty cycle has sent so far. */
+  private void beforeFsync() {
+    noteIncarnation();
+    process.checkTimestamps();
+    DurabilityChecks.beforeFsync(sim, this);
+    sim.checks().afterStep(this);
+  }
+
+  boolean isOnSnapshotThread() {
+    return scheduler.isRunning(SimThreads.Name.SNAPSHOTS);
+  }
+
+  /** Returns whether any thread is in an fsync. */
+  public boolean isInFsync() {
+    return scheduler.isAnyBlocked();
   }
 
   /** Returns whether the node's last launch ended with STORAGE_CORRUPT, and the next one would. */
@@ -251,6 +289,7 @@ public final class SimNode {
 
   private void die(boolean losesPower, long downNs) {
     sim.injector().onDeath(this);
+    scheduler.onDeath();
     long before = disk.last();
     past.onEnd(before);
     isUp = false;
@@ -421,7 +460,7 @@ public final class SimNode {
   }
 
   long nextNs() {
-    return nextNs;
+    return scheduler.canStep(isUp) ? nextNs : Long.MAX_VALUE;
   }
 
   EmbeddedClient embedded() {

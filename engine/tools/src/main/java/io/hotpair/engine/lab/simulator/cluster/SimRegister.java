@@ -26,8 +26,8 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * A simulated register, in which writes are durable immediately. The watchdog may crash before or
- * after a write.
+ * A simulated register, in which a write takes effect at the end of its fsync. The watchdog may
+ * crash during the fsync, or after it.
  */
 public final class SimRegister implements Register {
   static final long FIRST_ID = 1;
@@ -122,10 +122,10 @@ public final class SimRegister implements Register {
 
   @Override
   public boolean compareAndSet(long expectedVersion, View next, List<Member> former) {
-    points.pass();
     if (read().version() != expectedVersion) {
       return false;
     }
+    points.awaitFsync();
     sim.checks().onRegister(next);
     SiteChecks.onView(sim, read(), metadata.siteState(), next, metadata.siteState());
     lastEntry = entry;
@@ -162,7 +162,7 @@ public final class SimRegister implements Register {
       View view,
       List<Member> former,
       ClusterMetadata nextMetadata) {
-    points.pass();
+    points.awaitFsync();
     if (view.version() > 0) {
       sim.checks().onRegister(view);
     }
@@ -213,7 +213,7 @@ public final class SimRegister implements Register {
 
   @Override
   public void keep(ClusterMetadata next) {
-    points.pass();
+    points.awaitFsync();
     onMetadata.on(metadata, next, null);
     metadata = injector.stored(next);
     points.pass();

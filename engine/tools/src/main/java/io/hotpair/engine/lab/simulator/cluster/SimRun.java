@@ -267,8 +267,22 @@ public final class SimRun {
     time.runFor(durationNs);
   }
 
+  void runDuringFsync(long endNs) {
+    time.runDuringFsync(endNs);
+  }
+
+  /** Some faults are commands to a watchdog, which takes none during an fsync. */
+  private long nextFaultNs() {
+    for (int i = 0; i < watchdogs.size(); i++) {
+      if (watchdogs.get(i).isInFsync()) {
+        return Long.MAX_VALUE;
+      }
+    }
+    return faults.nextNs();
+  }
+
   long nextNs() {
-    long next = faults.nextNs();
+    long next = nextFaultNs();
     if (incomingLink != null) {
       next = Math.min(next, incomingLink.operator().nextNs());
     }
@@ -334,7 +348,7 @@ public final class SimRun {
 
   void step() {
     long nowNs = nowNs();
-    if (faults.nextNs() <= nowNs) {
+    if (nextFaultNs() <= nowNs) {
       faults.step();
     }
     if (incomingLink != null && incomingLink.operator().nextNs() <= nowNs) {
@@ -345,7 +359,8 @@ public final class SimRun {
         watchdog.step();
       }
     }
-    for (SimNode node : processes) {
+    for (int i = 0; i < processes.size(); i++) { // a fault during an fsync can add a process
+      SimNode node = processes.get(i);
       if (node.nextNs() <= nowNs) {
         node.step();
         throwIfFailed();

@@ -31,7 +31,6 @@ final class SimStorage implements StoragePort {
   private final SimPeerSearch search;
   private final Disk files;
   private final ProofChecks proofs;
-  private boolean isOnSnapshotThread;
   private boolean hasFailed;
   private boolean wasLow;
 
@@ -79,19 +78,6 @@ final class SimStorage implements StoragePort {
       return 1;
     }
     return disk.isNearlyFull() ? NEARLY_FULL_BYTES : Long.MAX_VALUE;
-  }
-
-  void onSnapshotThread(Runnable work) {
-    isOnSnapshotThread = true;
-    try {
-      work.run();
-    } finally {
-      isOnSnapshotThread = false;
-    }
-  }
-
-  boolean isOnSnapshotThread() {
-    return isOnSnapshotThread;
   }
 
   /** Returns whether the disk has failed or has been low on space since the launch. */
@@ -157,7 +143,19 @@ final class SimStorage implements StoragePort {
     return Optional.of(setAside(SimFiles.ROOT, besides));
   }
 
-  private final class OfJournal implements SimJournal.Hooks {
+  private abstract class OfNode implements SimJournal.Hooks {
+    @Override
+    public boolean fails() {
+      return SimStorage.this.fails();
+    }
+
+    @Override
+    public void onAppendedDuringFsync() {
+      sim.reach(Situation.APPEND_DURING_FSYNC);
+    }
+  }
+
+  private final class OfJournal extends OfNode {
     @Override
     public boolean isForcedAtOpening() {
       return !sim.injector().injects(InjectedBug.FORGET_TO_FORCE_WHAT_WAS_FOUND);
@@ -171,11 +169,6 @@ final class SimStorage implements StoragePort {
     @Override
     public void force() {
       sim.injector().force(node);
-    }
-
-    @Override
-    public boolean fails() {
-      return SimStorage.this.fails();
     }
 
     @Override
@@ -203,7 +196,7 @@ final class SimStorage implements StoragePort {
     }
   }
 
-  private final class OfLog implements SimJournal.Hooks {
+  private final class OfLog extends OfNode {
     private final SimDisk log;
 
     OfLog(SimDisk log) {
@@ -225,7 +218,7 @@ final class SimStorage implements StoragePort {
 
     @Override
     public long pruningLimit(long requested) {
-      boolean isMakingRoom = isOnSnapshotThread && log == disk.outputs();
+      boolean isMakingRoom = node.isOnSnapshotThread() && log == disk.outputs();
       return isMakingRoom && sim.injector().injects(InjectedBug.PRUNE_UP_TO_THE_LAST_COPY)
           ? Math.max(requested, lastCopy())
           : requested;
@@ -248,17 +241,12 @@ final class SimStorage implements StoragePort {
     }
 
     @Override
-    public boolean fails() {
-      return SimStorage.this.fails();
-    }
-
-    @Override
     public void onPruning(long upTo) {
       if (log != disk.outputs()) {
         return; // these are copies, which the output log has taken over
       }
       StorageChecks.beforePruning(sim, node, upTo);
-      if (isOnSnapshotThread) {
+      if (node.isOnSnapshotThread()) {
         RetentionChecks.beforeMakingRoom(sim, node, upTo);
       }
       sim.history().onOutputsReleased(log, upTo);

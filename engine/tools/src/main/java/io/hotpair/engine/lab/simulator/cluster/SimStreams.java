@@ -91,6 +91,7 @@ public final class SimStreams implements NodeStreams {
 
   private SendResult sendControl(Frame original) {
     node.points().pass();
+    DurabilityChecks.onSending(sim, node, original);
     Frame frame = sim.injector().leaving(node, original);
     if (frame != null) {
       sim.routes().sendToNodes(node.nic(), node.id(), frame, node.localNs());
@@ -107,6 +108,7 @@ public final class SimStreams implements NodeStreams {
     if (sim.faults().isBackPressured(node.id())) {
       return SendResult.BACK_PRESSURED;
     }
+    DurabilityChecks.onSending(sim, node, frame);
     sim.countBatch(
         frame.stream() == StreamType.CATCH_UP ? "catch-up batches" : "record batches", frame);
     sim.faults().splits().send(node, frame);

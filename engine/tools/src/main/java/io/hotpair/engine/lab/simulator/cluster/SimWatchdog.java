@@ -39,7 +39,8 @@ public final class SimWatchdog {
   private final String name;
   private final SimRandom random;
   private final WatchdogTrace trace;
-  private final CrashPoints points = new CrashPoints();
+  private final SimThreads threads;
+  private final CrashPoints points;
   private SimRegister register;
   private SimRegister newest;
   private SimRegister earlier;
@@ -67,6 +68,8 @@ public final class SimWatchdog {
     name = "watchdog" + (turn == 0 ? "" : "'" + turn);
     this.sim = sim;
     this.random = random;
+    threads = new SimThreads(sim, random.split(), () -> 0, () -> {});
+    points = threads.points();
     trace = new WatchdogTrace(sim, this);
     register = new SimRegister(sim, random, points, this::onMetadata);
     if (turn > 0) {
@@ -95,24 +98,34 @@ public final class SimWatchdog {
     }
     points.beginStep();
     try {
-      sim.network().poll(endpoint, StreamType.CONTROL, LIMIT, sim.nowNs(), this::take);
-      accept();
-      protocol.onTick(monotonicNs());
-      checkDeadline();
-      if (turn == 0) {
-        sim.liveness().deliver(protocol, monotonicNs());
-      }
-      if (scheduler != null) {
-        scheduler.onTime(protocol.view(), monotonicNs());
-      }
-      if (sim.injector().afterStep(this)) {
-        begin();
-      }
+      threads.run(SimThreads.Name.DUTY_CYCLE, this::dutyCycle);
     } catch (SimulatedCrash crash) {
-      crash(random.about(sim.parameters().meanDownNs()));
+      if (isUp) {
+        crash(random.about(sim.parameters().meanDownNs()));
+      }
       return;
     }
     nextNs = sim.nowNs() + random.about(pauseNs());
+  }
+
+  private void dutyCycle() {
+    sim.network().poll(endpoint, StreamType.CONTROL, LIMIT, sim.nowNs(), this::take);
+    accept();
+    protocol.onTick(monotonicNs());
+    checkDeadline();
+    if (turn == 0) {
+      sim.liveness().deliver(protocol, monotonicNs());
+    }
+    if (scheduler != null) {
+      scheduler.onTime(protocol.view(), monotonicNs());
+    }
+    if (sim.injector().afterStep(this)) {
+      begin();
+    }
+  }
+
+  boolean isInFsync() {
+    return threads.isAnyBlocked();
   }
 
   /** As in production, the thread idles only while no node is close to its timeout. */
@@ -183,6 +196,7 @@ public final class SimWatchdog {
 
   public void crash(long downNs) {
     isUp = false;
+    threads.onDeath();
     nic.die(random, sim.nowNs());
     if (turn == 0) {
       sim.liveness().onWatchdogCrash();
@@ -545,7 +559,7 @@ public final class SimWatchdog {
   }
 
   long nextNs() {
-    return nextNs;
+    return isInFsync() ? Long.MAX_VALUE : nextNs;
   }
 
   public long monotonicNs() {

@@ -67,7 +67,7 @@ final class StorageTasks {
 
   private ReplicatedService newService() {
     ReplicatedService service = node.newService();
-    if (port.isOnSnapshotThread()) {
+    if (node.isOnSnapshotThread()) {
       proofs.spoil(service);
     }
     return service;
@@ -106,7 +106,7 @@ final class StorageTasks {
   }
 
   void runSnapshotThread() {
-    port.onSnapshotThread(files.snapshots()::doWork);
+    files.snapshots().doWork();
   }
 
   void takeLastSnapshot(Node pipeline) {

@@ -16,6 +16,7 @@ import io.hotpair.journal.record.OutputPackReader;
 import io.hotpair.journal.record.OutputPackWriter;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.PackLayout;
+import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.transport.message.RecordPublisher;
 import io.hotpair.transport.sbe.AckDecoder;
 import io.hotpair.transport.sbe.AckEncoder;
@@ -230,11 +231,43 @@ public final class FrameEdits {
    * records and to catch-up records for a joining replica.
    */
   public static Frame record(Frame frame, Consumer<UnsafeBuffer> edit) {
-    boolean hasRecords =
-        frame.stream() == StreamType.RECORDS
-            ? frame.buffer().getLong(0) != RecordPublisher.PROBE_MARKER
-            : frame.is(CatchUpDecoder.TEMPLATE_ID);
-    return hasRecords && !frame.hasPack() ? payload(frame, frame.recordOffset(), edit) : frame;
+    return hasRecords(frame) && !frame.hasPack()
+        ? payload(frame, frame.recordOffset(), edit)
+        : frame;
+  }
+
+  private static boolean hasRecords(Frame frame) {
+    return frame.stream() == StreamType.RECORDS
+        ? frame.buffer().getLong(0) != RecordPublisher.PROBE_MARKER
+        : frame.is(CatchUpDecoder.TEMPLATE_ID);
+  }
+
+  /** Returns the append position that an ack or a heartbeat reports, or 0 for any other frame. */
+  public static long held(Frame frame) {
+    if (frame.is(AckDecoder.TEMPLATE_ID)) {
+      return new AckDecoder().wrapAndApplyHeader(frame.buffer(), 0, header()).held();
+    }
+    return frame.is(HeartbeatDecoder.TEMPLATE_ID)
+        ? new HeartbeatDecoder().wrapAndApplyHeader(frame.buffer(), 0, header()).held()
+        : 0;
+  }
+
+  /** Returns the last sequence in a live or catch-up frame, or 0 for a frame without records. */
+  public static long lastRecord(Frame frame) {
+    if (!hasRecords(frame)) {
+      return 0;
+    }
+    int offset = frame.recordOffset();
+    if (!frame.hasPack()) {
+      return new RecordFlyweight().wrap(frame.buffer(), offset, frame.length() - offset).sequence();
+    }
+    BatchReader batch = new BatchReader();
+    batch.load(frame.buffer(), offset, frame.length() - offset);
+    long last = 0;
+    while (batch.next()) {
+      last = batch.sequence();
+    }
+    return last;
   }
 
   /** Returns the sequences in a live frame whose next record belongs to the same run. */

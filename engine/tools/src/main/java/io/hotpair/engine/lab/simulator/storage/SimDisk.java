@@ -570,7 +570,7 @@ public final class SimDisk {
   }
 
   /** Returns the latency of the next disk operation. */
-  long takesNs() {
+  public long takesNs() {
     return slowNs == 0 || !random.happens(0.2) ? 0 : random.about(slowNs);
   }
 

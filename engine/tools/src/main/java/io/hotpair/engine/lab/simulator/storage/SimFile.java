@@ -39,7 +39,11 @@ final class SimFile {
   }
 
   void force() {
-    forced = length;
+    forceUpTo(length);
+  }
+
+  void forceUpTo(int offset) {
+    forced = Math.max(forced, offset);
   }
 
   /** Truncates what was not fsynced at a random offset, or replaces the rest with zeros. */
@@ -47,7 +51,7 @@ final class SimFile {
     int kept = forced + random.below(length - forced + 1);
     Arrays.fill(bytes, kept, length, (byte) 0);
     length = random.happens(0.5) ? kept : length;
-    force();
+    forced = length;
   }
 
   void corrupt(SimRandom random) {

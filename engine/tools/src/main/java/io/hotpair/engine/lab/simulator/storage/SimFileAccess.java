@@ -95,7 +95,8 @@ public final class SimFileAccess implements Disk {
     existing(from);
     files.rename(from, to);
     onRemoved.accept(from);
-    beforeChange(); // the directory's fsync
+    points.awaitFsync(); // of the directory
+    beforeRead();
   }
 
   @Override
@@ -142,7 +143,9 @@ public final class SimFileAccess implements Disk {
     @Override
     public void force() throws IOException {
       beforeChange();
-      file().force();
+      int covered = file().length();
+      points.awaitFsync();
+      file.forceUpTo(covered);
     }
 
     @Override

@@ -32,6 +32,9 @@ public final class SimJournal implements SegmentedJournal {
     /** Draws whether the next read or write fails. */
     boolean fails();
 
+    /** Called at the end of a background fsync, which does not cover the latest records. */
+    default void onAppendedDuringFsync() {}
+
     /** Called before the records up to a sequence are pruned. */
     default void onPruning(long upTo) {}
 
@@ -79,6 +82,7 @@ public final class SimJournal implements SegmentedJournal {
       epochs.onRecord(record.wrap(view, 0, bytes.length).epoch(), sequence);
     }
     if (hooks.isForcedAtOpening()) {
+      points.awaitFsync();
       disk.force();
     }
     roll();
@@ -158,7 +162,7 @@ public final class SimJournal implements SegmentedJournal {
   @Override
   public void force() {
     points.pass();
-    points.spend(disk.takesNs());
+    points.awaitFsync();
     hooks.force();
     points.pass();
   }
@@ -166,8 +170,13 @@ public final class SimJournal implements SegmentedJournal {
   @Override
   public void forceUpTo(long sequence) {
     points.pass();
+    long last = disk.last();
+    points.awaitFsync();
+    if (disk.last() > last) {
+      hooks.onAppendedDuringFsync();
+    }
     if (hooks.isForcedInBackground()) {
-      disk.forceUpTo(sequence);
+      disk.forceUpTo(Math.min(sequence, last));
     }
   }
 
@@ -206,7 +215,7 @@ public final class SimJournal implements SegmentedJournal {
 
   @Override
   public void storeSkips(SkipTable skips) {
-    points.pass();
+    points.awaitFsync();
     disk.skips(skips);
   }
 
@@ -217,8 +226,9 @@ public final class SimJournal implements SegmentedJournal {
 
   @Override
   public long forceAppended() {
-    forceUpTo(disk.last());
-    return disk.last();
+    long last = disk.last();
+    forceUpTo(last);
+    return last;
   }
 
   @Override
@@ -257,7 +267,7 @@ public final class SimJournal implements SegmentedJournal {
 
   @Override
   public void restartAfter(EpochTable history) {
-    points.pass();
+    points.awaitFsync();
     disk.resetTo(history.copy());
     cursors.forEach(cursor -> cursor.isCut |= cursor.sequence > history.lastSequence());
     begin(history);

@@ -1,6 +1,7 @@
 package io.hotpair.engine.lab.simulator.storage;
 
 import io.hotpair.engine.kernel.model.StoredView;
+import io.hotpair.engine.lab.simulator.base.CrashPoints;
 import io.hotpair.engine.protocol.Member;
 
 /**
@@ -19,8 +20,11 @@ public final class SimStoredRegister {
     entry = new Entry(view, asked);
   }
 
-  public void force() {
-    forced = entry;
+  /** Like the file VIEW, this does not count an fsync whose slot was overwritten meanwhile. */
+  public void force(CrashPoints points) {
+    Entry covered = entry;
+    points.awaitFsync();
+    forced = covered == entry ? covered : forced;
   }
 
   public boolean isForced() {
