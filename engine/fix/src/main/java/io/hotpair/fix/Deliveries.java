@@ -3,6 +3,7 @@ package io.hotpair.fix;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.ExecutionReport;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.Logon;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.Logout;
+import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.News;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.OrderCancelReject;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.TestRequest;
 
@@ -24,7 +25,8 @@ final class Deliveries implements OutputListener {
 
   private final FixSender sender;
   private final LogonAnswer session;
-  private final Numbering numbering;
+  private final Numbering current;
+  private final KeptMessages kept;
   private final Consumer<String> notices;
   private final ArrayDeque<Range> asked = new ArrayDeque<>();
 
@@ -56,8 +58,9 @@ final class Deliveries implements OutputListener {
     this.sender = sender;
     this.session = session;
     this.notices = notices;
-    numbering = session.history().numbering();
-    sent = numbering.messageOf(session.connection()) - 1;
+    current = session.history().numbering();
+    kept = session.history().kept();
+    sent = current.messageOf(session.connection()) - 1;
     needsReceipt = session.history().firstUnconfirmed() > 0;
   }
 
@@ -91,7 +94,7 @@ final class Deliveries implements OutputListener {
   }
 
   private void noteStartOver(long from) {
-    if (from == 1 && session.connection() > numbering.logon() && !hasStartedOver) {
+    if (from == 1 && session.connection() > current.logon() && !hasStartedOver) {
       hasStartedOver = true;
       notices.accept(FixNotices.startedOver(sender.counterparty()));
     }
@@ -104,11 +107,27 @@ final class Deliveries implements OutputListener {
       Range range = asked.poll();
       resendNext = range.from;
       resendLast = range.to;
-      if (resendNext == 1 && numbering.isReset()) {
-        skipTo(1); // the Logon response is not worth a seek
+      if (resendNext <= kept.last() && resendLast > kept.last()) {
+        asked.addFirst(new Range(kept.last() + 1, resendLast));
+        resendLast = kept.last();
+      }
+      Numbering numbering = numbering();
+      if (resendNext <= numbering.first() && numbering.isReset()) {
+        // The Logon response is not worth a seek, and no output has one of the numbers before it.
+        resendLast = Math.max(resendLast, numbering.first());
+        skipTo(numbering.first());
       }
     }
-    return numbering.outputOf(wanted()) - 1;
+    return numbering().outputOf(wanted()) - 1;
+  }
+
+  /** Returns the numbering of the wanted message. A resend never spans both. */
+  private Numbering numbering() {
+    return isResendingKept() ? kept.numbering() : current;
+  }
+
+  private boolean isResendingKept() {
+    return resendLast != 0 && resendLast <= kept.last();
   }
 
   private long wanted() {
@@ -123,7 +142,7 @@ final class Deliveries implements OutputListener {
   @Override
   public void onOutput(Output output) {
     long message = wanted();
-    if (output.number() != numbering.outputOf(message) || stopped != null || isLoggedOut()) {
+    if (output.number() != numbering().outputOf(message) || stopped != null || isLoggedOut()) {
       return;
     }
     char type = (char) output.buffer().getByte(output.offset() + 3);
@@ -139,6 +158,9 @@ final class Deliveries implements OutputListener {
       needsReceipt |= type == TestRequest; // the counterparty will never answer it
       skipTo(message);
     } else {
+      if (type == News && resendLast == 0) {
+        notices.accept(FixNotices.historyLost(sender.counterparty()));
+      }
       send(message, output);
       needsReceipt |= !Fields.isSessionLayer(type);
       isLoggedOut = type == Logout;
@@ -147,16 +169,17 @@ final class Deliveries implements OutputListener {
   }
 
   private boolean isSkipped(long message, char type) {
-    if (numbering.isCarried(message)) {
-      // The RefSeqNum of an old rejection would refer to one of the new messages.
-      return type != ExecutionReport && type != OrderCancelReject;
+    boolean isCarried = numbering().isCarried(message);
+    if (isCarried && (!kept.exist() || isResendingKept())) {
+      // After a reset, the RefSeqNum of an old rejection would refer to one of the new messages.
+      return type != ExecutionReport && type != OrderCancelReject && type != News;
     }
-    return resendLast != 0 && Fields.isSessionLayer(type);
+    return (isCarried || resendLast != 0) && Fields.isSessionLayer(type);
   }
 
   private void send(long message, Output output) {
     fillGap(message);
-    boolean isPossResend = output.number() <= numbering.lastSent();
+    boolean isPossResend = output.number() <= numbering().lastSent();
     if (resendLast == 0) {
       sender.send(message, isPossResend, output.buffer(), output.offset(), output.length());
     } else {
@@ -174,7 +197,7 @@ final class Deliveries implements OutputListener {
   }
 
   private void advanceTo(long message) {
-    if (message == (resendLast == 0 ? numbering.lastCarriedMessage() : resendLast)) {
+    if (message == (resendLast == 0 ? current.lastCarriedMessage() : resendLast)) {
       fillGap(message + 1);
     }
     if (resendLast == 0) {
@@ -194,6 +217,7 @@ final class Deliveries implements OutputListener {
 
   @Override
   public boolean onGone(long from, long to) {
+    Numbering numbering = numbering();
     long first = wanted();
     if (from != numbering.outputOf(first) || stopped != null || isLoggedOut()) {
       return true;
@@ -227,7 +251,7 @@ final class Deliveries implements OutputListener {
 
   /** Returns whether the Logon response has been passed to the sender. */
   boolean hasAnsweredLogon() {
-    return sent >= numbering.messageOf(session.connection());
+    return sent >= current.messageOf(session.connection());
   }
 
   /** Returns whether a Logout has been passed to the sender. */

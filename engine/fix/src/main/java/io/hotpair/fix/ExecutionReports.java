@@ -65,7 +65,7 @@ final class ExecutionReports {
   private final FIXTimestamp time = new FIXTimestamp();
   private boolean isFix44;
 
-  /** The number of reports so far, which is also the latest ExecID. */
+  /** The latest ExecID. It counts the reports, and jumps after a loss of history. */
   private long count;
 
   ExecutionReports(FixOutput output, FixSessions sessions) {

@@ -13,9 +13,12 @@ import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.ResendRequest;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.SequenceReset;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.TestRequest;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.GapFillFlag;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgSeqNum;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.NewSeqNo;
 
 import com.paritytrading.philadelphia.FIXMessage;
 import com.paritytrading.philadelphia.FIXValue;
+import java.nio.charset.StandardCharsets;
 
 /**
  * Reads and validates FIX fields. The codec does no validation: it reads an empty number as 0 and
@@ -26,6 +29,8 @@ final class Fields {
   static final int DECIMALS = 4;
 
   static final long ONE = 10_000;
+
+  private static final char REPLACEMENT = 0xFFFD;
 
   private Fields() {}
 
@@ -38,6 +43,41 @@ final class Fields {
       throw new Refusal(tag, TagSpecifiedWithoutAValue, "tag " + tag + " is empty");
     }
     return value;
+  }
+
+  /**
+   * Returns a value with one character for each byte. FIX prescribes no encoding, and the codec's
+   * {@code toString} turns all bytes above 127 into the same character.
+   */
+  static String text(FIXValue value) {
+    byte[] bytes = new byte[value.length()];
+    value.copyTo(bytes);
+    return new String(bytes, StandardCharsets.ISO_8859_1);
+  }
+
+  /** Compares a value with a {@link #text}. The codec finds no byte above 127 equal. */
+  static boolean isEqual(FIXValue value, String text) {
+    if (value.length() != text.length()) {
+      return false;
+    }
+    for (int i = 0; i < text.length(); i++) {
+      if (Byte.toUnsignedInt(value.byteAt(i)) != text.charAt(i)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Returns what the service versions before 7 make of a {@link #text}. */
+  static String garbled(String text) {
+    char[] garbled = null;
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) > Byte.MAX_VALUE) {
+        garbled = garbled == null ? text.toCharArray() : garbled;
+        garbled[i] = REPLACEMENT;
+      }
+    }
+    return garbled == null ? text : new String(garbled);
   }
 
   static char character(FIXMessage message, int tag) throws Refusal {
@@ -128,8 +168,18 @@ final class Fields {
     return type(message) == SequenceReset && !isYes(message, GapFillFlag);
   }
 
+  /** Returns whether a message is a gap fill that fills nothing, and so uses no MsgSeqNum. */
+  static boolean isEmptyGapFill(FIXMessage message) {
+    return type(message) == SequenceReset
+        && isYes(message, GapFillFlag)
+        && integerOrNone(message, NewSeqNo) > 0
+        && integerOrNone(message, NewSeqNo) == integerOrNone(message, MsgSeqNum);
+  }
+
   static Refusal malformed(int tag, FIXValue value, String what) {
     return new Refusal(
-        tag, IncorrectDataFormatForValue, "tag " + tag + " is " + value + ": it must be " + what);
+        tag,
+        IncorrectDataFormatForValue,
+        "tag " + tag + " is " + text(value) + ": it must be " + what);
   }
 }

@@ -37,15 +37,23 @@ import io.hotpair.engine.service.Operation;
 /** Handles orders as specified in FIX 4.4, volumes 4 and 6, including the order state changes. */
 final class Fix44OrderRules implements OrderRules {
   private static final String ID_IS_USED = "this ClOrdID was used on this trading day";
+  private static final String MAY_BE_LOST =
+      "this order is older than your first Logon after the venue may have lost operations. It is"
+          + " not live, and any earlier report on it is void";
 
   private final FixOrders orders;
   private final ExecutionReports reports;
+  private final Losses losses;
 
   /** Whether an ambiguous or incomplete request is refused, as it is from service version 5. */
   private final boolean isExact;
 
-  Fix44OrderRules(FixOrders orders, ExecutionReports reports, boolean isExact) {
-    this.isExact = isExact;
+  private final boolean keepsBytes;
+
+  Fix44OrderRules(FixOrders orders, ExecutionReports reports, Losses losses, int version) {
+    isExact = version >= FixService.RESETS;
+    keepsBytes = version >= FixService.LOSSES;
+    this.losses = losses;
     this.orders = orders;
     this.reports = reports;
   }
@@ -53,7 +61,7 @@ final class Fix44OrderRules implements OrderRules {
   @Override
   public void onNewOrder(FixSession session, FIXMessage message, Operation source) throws Refusal {
     Fields.required(message, TransactTime);
-    String id = Fields.required(message, ClOrdID).toString();
+    String id = text(Fields.required(message, ClOrdID));
     boolean isResend = Fields.isYes(message, PossResend);
     FixOrder used = session.known(id);
     if (used != null) {
@@ -64,7 +72,7 @@ final class Fix44OrderRules implements OrderRules {
       }
       return;
     }
-    String symbol = Fields.required(message, Symbol).toString();
+    String symbol = text(Fields.required(message, Symbol));
     char side = Fields.character(message, FIX44Tags.Side);
     boolean isLimit = Fields.character(message, OrdType) == Limit;
     long quantity = Fields.integer(message, OrderQty);
@@ -73,7 +81,7 @@ final class Fix44OrderRules implements OrderRules {
     order.quantity = quantity;
     order.price = price;
     FIXValue account = message.valueOf(Account);
-    order.account = account == null ? null : account.toString();
+    order.account = account == null ? null : text(account);
     String problem = OrderTerms.whyUnsupported(message);
     if (problem == null && isExact) {
       problem = OrderTerms.whyAmbiguous(message);
@@ -82,6 +90,8 @@ final class Fix44OrderRules implements OrderRules {
       reports.refused(order, UnsupportedOrderCharacteristic, problem);
     } else if (!OrderTerms.isSymbol(symbol)) {
       reports.refused(order, UnknownSymbol, "no symbol " + symbol + ": they are numbers here");
+    } else if (losses.mayInclude(session, message)) {
+      reports.refused(order, StaleOrder, MAY_BE_LOST);
     } else if (isResend && mayBeForgotten(session, message)) {
       reports.refused(order, StaleOrder, "too old to tell whether it was taken: see its reports");
     } else {
@@ -95,6 +105,10 @@ final class Fix44OrderRules implements OrderRules {
         orders.expireAt(order, expiryNs(session, message));
       }
     }
+  }
+
+  private String text(FIXValue value) {
+    return keepsBytes ? Fields.text(value) : value.toString();
   }
 
   /** Returns whether an order may have been accepted although its ClOrdID is unknown. */
@@ -143,7 +157,7 @@ final class Fix44OrderRules implements OrderRules {
     if (order != null) {
       String originalId = order.clOrdId;
       orders.cancel(source, order);
-      order.clOrdId = message.valueOf(ClOrdID).toString();
+      order.clOrdId = text(message.valueOf(ClOrdID));
       session.ids.put(order.clOrdId, order);
       reports.status(order, Canceled, originalId, null);
     }
@@ -162,7 +176,7 @@ final class Fix44OrderRules implements OrderRules {
     if (order == null) {
       return;
     }
-    String id = message.valueOf(ClOrdID).toString();
+    String id = text(message.valueOf(ClOrdID));
     String originalId = order.clOrdId;
     boolean keepsPriority = price == order.price && quantity <= order.quantity;
     String problem = null;
@@ -199,8 +213,8 @@ final class Fix44OrderRules implements OrderRules {
    */
   private FixOrder orderToChange(FixSession session, FIXMessage message, char to) throws Refusal {
     Fields.required(message, TransactTime);
-    String id = Fields.required(message, ClOrdID).toString();
-    String originalId = Fields.required(message, OrigClOrdID).toString();
+    String id = text(Fields.required(message, ClOrdID));
+    String originalId = text(Fields.required(message, OrigClOrdID));
     FixOrder used = session.known(id);
     if (used != null && Fields.isYes(message, PossResend)) {
       reports.state(used, id);
@@ -209,7 +223,7 @@ final class Fix44OrderRules implements OrderRules {
     FixOrder order = session.known(originalId);
     int reason = Other;
     String problem;
-    if (order == null || !(order.isDone() || order.clOrdId.equals(originalId))) {
+    if (order == null || !(order.isDone() || order.isNamed(originalId))) {
       order = null;
       reason = UnknownOrder;
       problem = "no live order has this OrigClOrdID";

@@ -179,7 +179,7 @@ final class FixConnection implements AutoCloseable {
     DirectBuffer text = logon.text(days);
     if (session == null) {
       Kind kind = options.dropCopies().contains(name) ? Kind.DROP_COPY_LOGON : Kind.LOGON;
-      long policy = options.sessionOptions().policyOf(name).encode();
+      long policy = options.sessionOptions().policyOf(name).encodeForLogon();
       long startNs = days.startNs(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
       long secondOfDay = TimeUnit.NANOSECONDS.toSeconds(startNs) % TimeUnit.DAYS.toSeconds(1);
       logonOperation = cluster.offer(kind, policy, secondOfDay, text, 0, text.capacity());
@@ -303,10 +303,15 @@ final class FixConnection implements AutoCloseable {
       return true; // it is garbled, and will show as a gap
     }
     FIXValue target = message.valueOf(TargetCompID);
-    if (target != null && target.length() > 0 && !target.contentEquals(options.compId())) {
+    if (target != null && target.length() > 0 && !Fields.isEqual(target, options.compId())) {
       return session.hasHistory()
           ? endSession(Kind.MISADDRESSED, filter.result(), length)
           : endSession("TargetCompID is " + target + ", but this is " + options.compId());
+    }
+    if (Fields.isEmptyGapFill(message)) {
+      // QuickFIX/J ends a resend with one. It must not take the place of the message with its
+      // number.
+      return true;
     }
     if (Fields.type(message) == Logon
         && !frames.isCut()

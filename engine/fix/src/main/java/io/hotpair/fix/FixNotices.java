@@ -27,18 +27,24 @@ final class FixNotices {
     return isIgnored ? Optional.of(optionsIgnored(logon.compId())) : Optional.empty();
   }
 
-  /**
-   * The service cannot tell that the cluster has lost operations, so the only evidence is the
-   * Logout text that FIX recommends for too low a number.
-   */
+  static String historyLost(String compId) {
+    return "FIX_HISTORY_LOST: "
+        + compId
+        + " may have void reports, because the cluster may have lost operations. It has been sent a"
+        + " News message with their ExecIDs, and no order from before the loss is live. If"
+        + " operations were lost, reconcile its orders.";
+  }
+
+  /** FIX recommends this Logout text for too low a number. */
   static Optional<String> ofLogout(String compId, String text) {
     return text.startsWith("MsgSeqNum too low")
         ? Optional.of(
             "FIX_SEQUENCE_REUSED: "
                 + compId
-                + " may miss reports, and its resent orders may trade again. It has already"
-                + " received this connection's MsgSeqNum, as after a restore or a forced promotion."
-                + " Reconcile its orders, and have it log on with ResetSeqNumFlag.")
+                + " has messages that the cluster lacks, and has refused this connection's"
+                + " MsgSeqNum. Reconcile its orders. After FIX_HISTORY_LOST, a later Logon succeeds"
+                + " by itself. Otherwise it may miss reports, so have it log on with"
+                + " ResetSeqNumFlag.")
         : Optional.empty();
   }
 
@@ -47,9 +53,8 @@ final class FixNotices {
         ? Optional.of(
             "FIX_SEQUENCE_REUSED: "
                 + compId
-                + " cannot log on. It has messages that the cluster lacks, as after a restore, a"
-                + " forced promotion or a reset that it has missed. Reconcile its orders, and have"
-                + " it log on with ResetSeqNumFlag.")
+                + " cannot log on. It has messages that the cluster lacks, as after a reset that"
+                + " it has missed. Reconcile its orders, and have it log on with ResetSeqNumFlag.")
         : Optional.empty();
   }
 

@@ -45,6 +45,11 @@ final class FixOrder {
     this.side = side;
   }
 
+  /** Returns whether this is the latest ClOrdID. See {@link FixSession#known}. */
+  boolean isNamed(String given) {
+    return clOrdId.equals(given) || clOrdId.equals(Fields.garbled(given));
+  }
+
   boolean isDone() {
     return end != 0 || filled == quantity;
   }

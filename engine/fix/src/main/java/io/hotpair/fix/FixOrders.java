@@ -13,6 +13,7 @@ import io.hotpair.engine.orderbook.sbe.RejectReason;
 import io.hotpair.engine.orderbook.sbe.ReportStatus;
 import io.hotpair.engine.orderbook.sbe.Side;
 import io.hotpair.engine.service.Operation;
+import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -37,6 +38,9 @@ final class FixOrders {
   private final OrderReportDecoder report = new OrderReportDecoder();
   private final Long2ObjectHashMap<FixOrder> orders = new Long2ObjectHashMap<>();
   private long nextId = FIRST_ID;
+
+  /** The first id after the latest loss of history, or 0. */
+  private long firstIdAfterLoss;
 
   FixOrders(OrderBookService book, ExecutionReports reports, Expiries expiries) {
     this.expiries = expiries;
@@ -85,8 +89,31 @@ final class FixOrders {
       book.onOperation(
           operation.at(nowNs, commands.cancelOrder(operation.command, 0, order.id)), answer);
       remove(order);
-      reports.status(order, Expired, null, null);
+      if (order.id < firstIdAfterLoss) {
+        reports.status(order, Canceled, null, "the venue may have lost operations on this order");
+      } else {
+        reports.status(order, Expired, null, null);
+      }
     }
+  }
+
+  /**
+   * Starts a new range of ids, and cancels all live orders, because the lost history may have
+   * filled or cancelled any of them. They end as if they had expired, in bounded batches.
+   *
+   * <p>The range follows from the time, because a lost history may have started a range too. No
+   * history takes more than one order a microsecond, and the ids stay exact as doubles.
+   */
+  void onLoss(long nowNs) {
+    nextId = Math.max(nextId, FIRST_ID + TimeUnit.NANOSECONDS.toMicros(nowNs));
+    firstIdAfterLoss = nextId;
+    expiries.clear();
+    for (FixOrder order : orders.values()) {
+      order.expiryNs = nowNs;
+      expiries.add(order);
+    }
+    expire(nowNs);
+    expiries.schedule();
   }
 
   /** Passes any client's operation to the book. Nothing trades while expired orders remain. */
@@ -196,9 +223,14 @@ final class FixOrders {
     return nextId;
   }
 
-  /** Clears all orders and sets the next id from a snapshot. The caller then adds the orders. */
-  void restore(long next) {
+  long firstIdAfterLoss() {
+    return firstIdAfterLoss;
+  }
+
+  /** Clears all orders and sets the ids from a snapshot. The caller then adds the orders. */
+  void restore(long next, long firstAfterLoss) {
     nextId = next;
+    firstIdAfterLoss = firstAfterLoss;
     orders.clear();
     expiries.clear();
   }

@@ -21,9 +21,15 @@ final class FixOutput {
   private final FIXMessage message = new FIXMessage(MAX_FIELDS, VALUE_CAPACITY);
   private final ByteBuffer bytes = ByteBuffer.allocate(MAX_FIELDS * (VALUE_CAPACITY + 6));
   private Outputs outputs;
+  private boolean keepsBytes;
 
   void outputs(Outputs way) {
     outputs = way;
+  }
+
+  /** Sets whether service version 7 applies. */
+  void keepBytes(boolean isInForce) {
+    keepsBytes = isInForce;
   }
 
   FIXMessage begin(char type) {
@@ -33,7 +39,8 @@ final class FixOutput {
   }
 
   /** Adds a Text field, truncated to the maximum length of a value. */
-  void text(String text) {
+  void text(String exact) {
+    String text = keepsBytes ? exact : Fields.garbled(exact);
     message
         .addField(Text)
         .setString(text.length() < VALUE_CAPACITY ? text : text.substring(0, VALUE_CAPACITY - 1));

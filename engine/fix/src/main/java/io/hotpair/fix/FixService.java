@@ -17,6 +17,7 @@ import static com.paritytrading.philadelphia.fix44.FIX44Tags.SendingTime;
 import com.paritytrading.philadelphia.FIXMessage;
 import com.paritytrading.philadelphia.fix44.FIX44Enumerations.BusinessRejectReasonValues;
 import io.hotpair.engine.orderbook.OrderBookService;
+import io.hotpair.engine.service.HistoryLoss;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ReplicatedService;
@@ -60,6 +61,12 @@ public final class FixService implements ReplicatedService {
   static final int ZONES = 6;
 
   /**
+   * The first service version that recovers from lost history. It also keeps bytes above 127, and
+   * uses up no MsgSeqNum for a gap fill that fills nothing.
+   */
+  static final int LOSSES = 7;
+
+  /**
    * Captures the {@link Outputs} that the book opens, so that FIX sessions can publish through them
    * too.
    */
@@ -96,9 +103,10 @@ public final class FixService implements ReplicatedService {
   private final OrderBookService book = new OrderBookService();
   private final FixOutput output = new FixOutput();
   private final FixSessions sessions = new FixSessions();
-  private final SessionRules rules = new SessionRules(output);
+  private final Losses losses = new Losses(output);
+  private final SessionRules rules = new SessionRules(output, losses);
   private final Rejections rejections = new Rejections(output);
-  private final LogonRules logons = new LogonRules(sessions, rules);
+  private final LogonRules logons = new LogonRules(sessions, rules, losses);
   private final MessageChecks checks = new MessageChecks(rules, rejections);
   private final Expiries expiries = new Expiries();
   private final ExecutionReports reports = new ExecutionReports(output, sessions);
@@ -126,7 +134,7 @@ public final class FixService implements ReplicatedService {
 
   @Override
   public int rulesVersion() {
-    return ZONES;
+    return LOSSES;
   }
 
   @Override
@@ -152,6 +160,8 @@ public final class FixService implements ReplicatedService {
     parser = version >= ZONES ? MessageParser.current() : MessageParser.earlier();
     message = parser.message();
     rules.nextExpected(version >= ZONES);
+    rules.onlyFillsUseNumbers(version >= LOSSES);
+    output.keepBytes(version >= LOSSES);
     rules.resets(hasResets);
     rejections.resets(hasResets);
     rules.fix44(isFix44);
@@ -160,7 +170,7 @@ public final class FixService implements ReplicatedService {
     lastKind = hasResets ? Kind.RESET : earlierKind;
     orderRules =
         isFix44
-            ? new Fix44OrderRules(orders, reports, hasResets)
+            ? new Fix44OrderRules(orders, reports, losses, version)
             : new LegacyOrderRules(orders, reports);
   }
 
@@ -184,6 +194,7 @@ public final class FixService implements ReplicatedService {
               message,
               kind == Kind.DROP_COPY_LOGON,
               SessionPolicy.decode(FixOperation.owner(buffer, offset)),
+              SessionPolicy.canRecover(FixOperation.owner(buffer, offset)),
               days(FixOperation.connection(buffer, offset)),
               operation.timestampNs()),
           answer);
@@ -249,6 +260,26 @@ public final class FixService implements ReplicatedService {
     }
   }
 
+  /**
+   * Ends all connections and all live orders, and starts new ranges of ExecIDs and OrderIDs. Each
+   * session then goes through a {@link Recovery}.
+   */
+  @Override
+  public void onHistoryLoss(HistoryLoss loss) {
+    if (version < LOSSES) {
+      return;
+    }
+    long nowNs = loss.timestampNs();
+    // A lost history may have had this call too, and only the time tells the two apart (R5). No
+    // history has more than one report a nanosecond.
+    long lastVoidExecId = Math.max(reports.count() + 1, nowNs);
+    losses.add(nowNs, reports.count() + 1, lastVoidExecId);
+    reports.count(lastVoidExecId);
+    reports.at(nowNs);
+    logons.onLoss();
+    orders.onLoss(nowNs);
+  }
+
   /** Returns the session with the given owner id, or null. */
   FixSession session(long owner) {
     return sessions.of(owner);
@@ -288,7 +319,8 @@ public final class FixService implements ReplicatedService {
     if (message.valueOf(SenderCompID) == null) {
       return 0;
     }
-    FixSession session = sessions.of(message.valueOf(SenderCompID).toString());
+    String compId = Fields.text(message.valueOf(SenderCompID));
+    FixSession session = sessions.of(version >= LOSSES ? compId : Fields.garbled(compId));
     return write(
         hasResets
             ? logons.onLogon(session, logon)
@@ -374,13 +406,13 @@ public final class FixService implements ReplicatedService {
 
   @Override
   public void writeSnapshot(SnapshotOutput out) {
-    new FixSnapshot(sessions, orders, reports, version).write(out);
+    new FixSnapshot(sessions, orders, reports, losses, version).write(out);
     book.writeSnapshot(out);
   }
 
   @Override
   public void readSnapshot(SnapshotInput input) {
-    new FixSnapshot(sessions, orders, reports, version).read(input);
+    new FixSnapshot(sessions, orders, reports, losses, version).read(input);
     book.readSnapshot(input);
   }
 }

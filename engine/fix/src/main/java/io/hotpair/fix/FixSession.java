@@ -60,6 +60,9 @@ final class FixSession {
   /** The number of the newest output. It is {@link #UNKNOWN} at the start of service version 6. */
   long lastOutput;
 
+  /** Counts only from service version 7. */
+  final Recovery recovery = new Recovery();
+
   FixSession(String compId, long owner) {
     this.compId = compId;
     this.owner = owner;
@@ -74,9 +77,19 @@ final class FixSession {
 
   /**
    * Returns the order with a ClOrdID, if the order is live or from this trading day. Otherwise
-   * returns null.
+   * returns null. An order from before service version 7 has a garbled ClOrdID, and must still be
+   * found: it could otherwise not be cancelled, and its resend would trade again.
    */
   FixOrder known(String clOrdId) {
+    FixOrder order = find(clOrdId);
+    if (order != null) {
+      return order;
+    }
+    String garbled = Fields.garbled(clOrdId);
+    return garbled.equals(clOrdId) ? null : find(garbled);
+  }
+
+  private FixOrder find(String clOrdId) {
     FixOrder live = orders.get(clOrdId);
     return live == null ? ids.get(clOrdId) : live;
   }

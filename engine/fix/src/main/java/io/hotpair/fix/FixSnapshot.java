@@ -17,13 +17,15 @@ import org.agrona.collections.Long2ObjectHashMap;
  * <p>Before service version 3, the snapshot uses the first format, so that older nodes can read it.
  * That format has no frames for the day's ClOrdIDs. From version 5, the third format appends the
  * state of resets to each session, and the expiry to each order. From version 6, the fourth format
- * also appends a session's newest output and its trading days.
+ * also appends a session's newest output and its trading days. From version 7, the fifth format
+ * appends the losses of history to the header, and the recovery from them to each session.
  */
 final class FixSnapshot {
   private static final long FIRST_FORMAT = 0x4649_5801;
   private static final long FORMAT = 0x4649_5802;
   private static final long THIRD_FORMAT = 0x4649_5803;
   private static final long FOURTH_FORMAT = 0x4649_5804;
+  private static final long FIFTH_FORMAT = 0x4649_5805;
   private static final int IS_DROP_COPY = 1;
   private static final int IS_LOGGED_ON = 2;
   private static final int HAS_ALL_IDS = 4;
@@ -33,6 +35,7 @@ final class FixSnapshot {
   private final FixSessions sessions;
   private final FixOrders orders;
   private final ExecutionReports reports;
+  private final Losses losses;
   private final boolean isFix44;
   private final boolean hasResets;
   private final long writtenFormat;
@@ -40,15 +43,29 @@ final class FixSnapshot {
   private int at;
   private int length;
 
-  FixSnapshot(FixSessions sessions, FixOrders orders, ExecutionReports reports, int version) {
+  FixSnapshot(
+      FixSessions sessions,
+      FixOrders orders,
+      ExecutionReports reports,
+      Losses losses,
+      int version) {
     isFix44 = version >= FixService.FIX_44;
     hasResets = version >= FixService.RESETS;
-    long earlierFormat = isFix44 ? FORMAT : FIRST_FORMAT;
-    long laterFormat = version >= FixService.ZONES ? FOURTH_FORMAT : THIRD_FORMAT;
-    writtenFormat = hasResets ? laterFormat : earlierFormat;
+    writtenFormat = formatOf(version);
+    this.losses = losses;
     this.sessions = sessions;
     this.orders = orders;
     this.reports = reports;
+  }
+
+  private static long formatOf(int version) {
+    if (version >= FixService.ZONES) {
+      return version >= FixService.LOSSES ? FIFTH_FORMAT : FOURTH_FORMAT;
+    }
+    if (version >= FixService.FIX_44) {
+      return version >= FixService.RESETS ? THIRD_FORMAT : FORMAT;
+    }
+    return FIRST_FORMAT;
   }
 
   void write(SnapshotOutput out) {
@@ -62,6 +79,10 @@ final class FixSnapshot {
     longs(orders.nextId(), reports.count());
     if (isFix44) {
       longs(sessions.all().stream().mapToLong(session -> session.ids.all().size()).sum());
+    }
+    if (writtenFormat >= FIFTH_FORMAT) {
+      longs(orders.firstIdAfterLoss());
+      losses.write(this::longs);
     }
     end(out);
     sessions.all().forEach(session -> write(session, out));
@@ -93,10 +114,14 @@ final class FixSnapshot {
     if (hasResets) {
       writeResets(session);
     }
-    if (writtenFormat == FOURTH_FORMAT) {
+    if (writtenFormat >= FOURTH_FORMAT) {
       List<Long> anchors = session.ids.days().anchorsNs();
       longs(session.lastOutput, anchors.size());
       anchors.forEach(this::longs);
+    }
+    if (writtenFormat >= FIFTH_FORMAT) {
+      longs(session.numbering.first());
+      session.recovery.write(this::longs);
     }
     end(out);
   }
@@ -178,15 +203,20 @@ final class FixSnapshot {
   void read(SnapshotInput input) {
     next(input);
     long format = number();
-    if (format < FIRST_FORMAT || format > FOURTH_FORMAT) {
+    if (format < FIRST_FORMAT || format > FIFTH_FORMAT) {
       throw new IllegalArgumentException("not a snapshot of an order book with FIX sessions");
     }
     boolean isFirst = format == FIRST_FORMAT;
     long sessionCount = number();
     long orderCount = number();
-    orders.restore(number());
+    long nextId = number();
     reports.count(number());
     long idCount = isFirst ? 0 : number();
+    orders.restore(nextId, format >= FIFTH_FORMAT ? number() : 0);
+    losses.clear();
+    if (format >= FIFTH_FORMAT) {
+      losses.read(this::number);
+    }
     sessions.clear();
     for (long i = 0; i < sessionCount; i++) {
       next(input);
@@ -227,9 +257,13 @@ final class FixSnapshot {
     if (format >= THIRD_FORMAT) {
       readResets(session);
     }
-    session.lastOutput = format == FOURTH_FORMAT ? number() : FixSession.UNKNOWN;
-    TradingDays days = format == FOURTH_FORMAT ? readDays() : TradingDays.endingAt(dayEndNs);
+    session.lastOutput = format >= FOURTH_FORMAT ? number() : FixSession.UNKNOWN;
+    TradingDays days = format >= FOURTH_FORMAT ? readDays() : TradingDays.endingAt(dayEndNs);
     session.ids.restore(days, dayEndNs, isFirst || (flags & HAS_ALL_IDS) != 0);
+    if (format >= FIFTH_FORMAT) {
+      session.numbering = session.numbering.startingAt(number());
+      session.recovery.read(this::number);
+    }
     if (format < THIRD_FORMAT && hasResets) {
       session.upgrade();
     }
@@ -293,7 +327,7 @@ final class FixSnapshot {
     length = frameLength;
   }
 
-  private static void check(boolean condition, String what) {
+  static void check(boolean condition, String what) {
     if (!condition) {
       throw new IllegalArgumentException("the snapshot's FIX sessions are damaged: " + what);
     }

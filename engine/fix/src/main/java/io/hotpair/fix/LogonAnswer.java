@@ -41,8 +41,7 @@ record LogonAnswer(long owner, long connection, long next, String refusal, Sessi
     buffer.putLong(2 * Long.BYTES, next);
     if (hasHistory()) {
       buffer.putByte(LENGTH, HISTORY);
-      history.write(buffer, LENGTH + 1);
-      return LENGTH + 1 + SessionHistory.LENGTH;
+      return LENGTH + 1 + history.write(buffer, LENGTH + 1);
     }
     return LENGTH + buffer.putStringWithoutLengthAscii(LENGTH, refusal);
   }
@@ -68,6 +67,8 @@ record LogonAnswer(long owner, long connection, long next, String refusal, Sessi
         buffer.getLong(offset + Long.BYTES),
         buffer.getLong(offset + 2 * Long.BYTES),
         hasHistory ? "" : buffer.getStringWithoutLengthAscii(offset + LENGTH, length - LENGTH),
-        hasHistory ? SessionHistory.read(buffer, offset + LENGTH + 1) : SessionHistory.UNKNOWN);
+        hasHistory
+            ? SessionHistory.read(buffer, offset + LENGTH + 1, length - LENGTH - 1)
+            : SessionHistory.UNKNOWN);
   }
 }

@@ -87,7 +87,7 @@ final class LogonRequest {
     }
     byte[] bytes = new byte[reader.valueLength()];
     body.getBytes(reader.valueOffset(), bytes);
-    return new String(bytes, StandardCharsets.US_ASCII);
+    return new String(bytes, StandardCharsets.ISO_8859_1);
   }
 
   private static ProtocolException malformed(String defect) {
@@ -96,7 +96,7 @@ final class LogonRequest {
 
   private String string(int tag) {
     FIXValue value = fields.valueOf(tag);
-    return value == null ? "" : value.toString();
+    return value == null ? "" : Fields.text(value);
   }
 
   String compId() {

@@ -8,17 +8,19 @@ import com.paritytrading.philadelphia.FIXMessage;
 import com.paritytrading.philadelphia.FIXValue;
 import org.jspecify.annotations.Nullable;
 
-/** Accepts or refuses Logons, and resets sequence numbers (F1). */
+/** Accepts or refuses Logons, and renumbers messages after a reset (F1) or a loss (H1). */
 final class LogonRules {
   /**
    * A Logon with what its gateway has added.
    *
    * @param policy null if the gateway is too old to reset
+   * @param canRecover whether the gateway can number a {@link Recovery}
    */
   record Attempt(
       FIXMessage message,
       boolean isDropCopy,
       @Nullable SessionPolicy policy,
+      boolean canRecover,
       TradingDays days,
       long nowNs) {}
 
@@ -26,19 +28,32 @@ final class LogonRules {
 
   private final FixSessions sessions;
   private final SessionRules rules;
+  private final Losses losses;
 
-  LogonRules(FixSessions sessions, SessionRules rules) {
+  LogonRules(FixSessions sessions, SessionRules rules, Losses losses) {
+    this.losses = losses;
     this.sessions = sessions;
     this.rules = rules;
   }
 
   /** Returns null if the cluster cannot publish outputs yet. */
   @Nullable LogonAnswer onLogon(FixSession session, Attempt logon) {
-    if (session.connection == 0) {
-      session.logonNs = logon.nowNs; // the counterparty also counts the Logout that refuses it
-    }
     SessionPolicy policy = logon.policy == null ? session.policy : logon.policy;
     boolean isRequested = Fields.isYes(logon.message, ResetSeqNumFlag);
+    long sequence = Fields.integerOrNone(logon.message, MsgSeqNum);
+    if (session.connection == 0) {
+      session.logonNs = logon.nowNs; // the counterparty also counts the Logout that refuses it
+      if (!losses.isEmpty() && (sequence != 1 || isRequested || policy.resetsDaily())) {
+        // Its earlier Logons may all be lost.
+        session.recovery.onLoss(session.numbering, session.lastOutput + 1);
+      } else {
+        session.recovery.reportedNs = losses.latestNs();
+      }
+    }
+    if (!logon.canRecover && needsRecoveringGateway(session)) {
+      return refuseWithoutOutput(
+          session, "this gateway cannot resume after lost operations: use an upgraded gateway");
+    }
     if (logon.policy == null
         && (isRequested || policy.resetsDaily() || session.numbering.isReset())) {
       return refuse(
@@ -63,12 +78,12 @@ final class LogonRules {
     }
     boolean isNewDay = session.logonNs < logon.days.startNs(logon.nowNs);
     boolean isReset = isRequested || (policy.resetsDaily() && isNewDay);
-    long sequence = Fields.integerOrNone(logon.message, MsgSeqNum);
     if (!isReset && sequence < session.next) {
       session.lowLogons++;
       return refuse(session, logon, SessionRules.tooLow(session, sequence));
     }
-    String ahead = isRequested ? null : whyAhead(session, logon.message, isReset);
+    String ahead =
+        isRequested || isRecovering(session) ? null : whyAhead(session, logon.message, isReset);
     if (ahead != null) {
       // An output would raise our number with each retry, until it hides the difference.
       return refuseWithoutOutput(session, ahead);
@@ -79,6 +94,28 @@ final class LogonRules {
     return accept(session, logon, isReset);
   }
 
+  private static boolean isRecovering(FixSession session) {
+    return session.recovery.state() != Recovery.State.AGREED;
+  }
+
+  private static boolean needsRecoveringGateway(FixSession session) {
+    return isRecovering(session)
+        || session.recovery.kept().exist()
+        || session.numbering.first() > 1;
+  }
+
+  /**
+   * Ends every connection, because a gateway may have kept it, and may still offer messages that
+   * the lost history has processed.
+   */
+  void onLoss() {
+    for (FixSession session : sessions.all()) {
+      long number = rules.logout(session, "the venue may have lost operations: log on again");
+      session.receipts.lastSent = session.receipts.lastReport; // a lost Logon may have fetched them
+      session.recovery.onLoss(session.numbering, number);
+    }
+  }
+
   /** Handles a Logon on an open connection. It must not revive a connection that has ended. */
   @Nullable LogonAnswer onReset(
       FixSession session, long connection, FIXMessage message, long nowNs) {
@@ -87,7 +124,7 @@ final class LogonRules {
     }
     return onLogon(
         session,
-        new Attempt(message, session.isDropCopy, session.policy, session.ids.days(), nowNs));
+        new Attempt(message, session.isDropCopy, session.policy, true, session.ids.days(), nowNs));
   }
 
   private @Nullable String whyInvalid(FIXMessage message, boolean isResetRequested) {
@@ -129,12 +166,14 @@ final class LogonRules {
     if (number == 0) {
       return null;
     }
+    boolean isReturning = session.recovery.state() == Recovery.State.AWAY;
+    renumber(session, logon.message, number, isReset);
     if (isReset) {
-      session.numbering = session.receipts.numberingFrom(number);
       session.lastRequestMs = Math.min(session.lastRequestMs, session.logonSentMs);
       session.lastRequestBeforeResetMs = session.lastRequestMs;
     }
-    if (logon.isDropCopy) {
+    boolean isNewDropCopy = logon.isDropCopy && !session.isDropCopy;
+    if (isNewDropCopy) {
       sessions.copies(session);
       sessions.sortCopies();
     }
@@ -144,7 +183,37 @@ final class LogonRules {
     session.isLoggedOn = true;
     session.logonNs = logon.nowNs;
     session.ids.follow(logon.days, logon.nowNs);
+    if (isReturning) {
+      session.recovery.returnedMs = session.logonSentMs;
+      session.ids.onLoss(losses.latestNs());
+      losses.report(session, isNewDropCopy);
+    }
+    if (isRecovering(session)) {
+      rules.testRequest(session); // its answer ends the recovery
+    }
     return connect(session, logon, number, lowLogons);
+  }
+
+  /** Starts a new numbering with the Logon response, if a reset or a recovery needs one. */
+  private static void renumber(
+      FixSession session, FIXMessage logon, long response, boolean isReset) {
+    Recovery recovery = session.recovery;
+    boolean isRecovering = isRecovering(session);
+    if (!isReset && !isRecovering) {
+      return;
+    }
+    // Low numbers suggest a reset that is lost.
+    if (isReset || session.lowLogons > 0) {
+      recovery.onReset();
+    }
+    long first = isReset ? 1 : session.numbering.messageOf(response);
+    if (isRecovering) {
+      boolean isRequested = Fields.isYes(logon, ResetSeqNumFlag);
+      first =
+          recovery.propose(
+              first, isRequested ? 1 : Fields.integerOrNone(logon, NextExpectedMsgSeqNum));
+    }
+    session.numbering = session.receipts.numberingFrom(response, recovery.kept()).startingAt(first);
   }
 
   private @Nullable LogonAnswer refuse(FixSession session, Attempt logon, String reason) {
@@ -174,7 +243,8 @@ final class LogonRules {
                 receipts.quietBefore,
                 receipts.firstUnconfirmed,
                 receipts.lastReport,
-                lowLogons);
+                lowLogons,
+                session.recovery.kept());
     return new LogonAnswer(session.owner, number, session.next, "", history);
   }
 

@@ -49,7 +49,7 @@ final class MessageChecks {
     try {
       FIXValue sender = message.valueOf(SenderCompID);
       if (isMisaddressed
-          || (sender != null && sender.length() > 0 && !sender.contentEquals(session.compId))) {
+          || (sender != null && sender.length() > 0 && !Fields.isEqual(sender, session.compId))) {
         throw new Refusal(
             0, CompIDProblem, "SenderCompID and TargetCompID must be those of the Logon");
       }

@@ -140,7 +140,12 @@ final class MessageSyntax {
       throw new Refusal(
           tag,
           ValueIsIncorrect,
-          "tag " + tag + " is " + value + ": it must be one of the characters " + values);
+          "tag "
+              + tag
+              + " is "
+              + Fields.text(value)
+              + ": it must be one of the characters "
+              + values);
     }
   }
 

@@ -61,9 +61,14 @@ final class Receipts {
     }
   }
 
-  /** Returns the numbering after a reset whose Logon response is the given output. */
-  Numbering numberingFrom(long logon) {
-    long carried = hasUnconfirmed() ? lastReport - firstUnconfirmed + 1 : 0;
-    return new Numbering(logon, firstUnconfirmed, carried, lastSent);
+  /**
+   * Returns a numbering that starts with a Logon response.
+   *
+   * @param kept the messages that keep their numbers, and so are not carried over
+   */
+  Numbering numberingFrom(long logon, KeptMessages kept) {
+    long first = Math.max(firstUnconfirmed, kept.nextOutput());
+    long carried = hasUnconfirmed() ? Math.max(0, lastReport - first + 1) : 0;
+    return new Numbering(logon, first, carried, lastSent);
   }
 }

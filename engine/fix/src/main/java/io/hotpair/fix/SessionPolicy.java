@@ -19,6 +19,10 @@ record SessionPolicy(boolean resetsDaily, boolean dayOrdersExpire, int tolerance
   private static final int IS_PRESENT = 1;
   private static final int RESETS_DAILY = 2;
   private static final int DAY_ORDERS_EXPIRE = 4;
+
+  /** Describes the gateway and not the session, so the service does not store it. */
+  private static final int GATEWAY_RECOVERS = 8;
+
   private static final int FLAG_BITS = 8;
 
   /** Returns null for the Logon of an older gateway, which sends no policy and cannot reset. */
@@ -27,6 +31,15 @@ record SessionPolicy(boolean resetsDaily, boolean dayOrdersExpire, int tolerance
         ? null
         : new SessionPolicy(
             (bits & RESETS_DAILY) != 0, (bits & DAY_ORDERS_EXPIRE) != 0, (int) (bits >> FLAG_BITS));
+  }
+
+  /** Returns whether the gateway that has sent a Logon can number a {@link Recovery}. */
+  static boolean canRecover(long bits) {
+    return (bits & IS_PRESENT) != 0 && (bits & GATEWAY_RECOVERS) != 0;
+  }
+
+  long encodeForLogon() {
+    return encode() | GATEWAY_RECOVERS;
   }
 
   long encode() {

@@ -32,14 +32,17 @@ final class SessionRules {
   /** Starts a TestReqID that names the last report before it. The answer confirms the reports. */
   private static final String RECEIPT = "reports-";
 
-  private static final Pattern RECEIPT_FORM = Pattern.compile(RECEIPT + "\\d{1,18}");
+  private static final Pattern OUTPUT_NUMBER = Pattern.compile("\\d{1,18}");
 
   private final FixOutput output;
+  private final Losses losses;
   private boolean isFix44;
   private boolean hasResets;
   private boolean readsNextExpected;
+  private boolean onlyFillsUseNumbers;
 
-  SessionRules(FixOutput output) {
+  SessionRules(FixOutput output, Losses losses) {
+    this.losses = losses;
     this.output = output;
   }
 
@@ -56,6 +59,11 @@ final class SessionRules {
   /** Sets whether service version 6 applies. */
   void nextExpected(boolean isInForce) {
     readsNextExpected = isInForce;
+  }
+
+  /** Sets whether service version 7 applies. */
+  void onlyFillsUseNumbers(boolean isInForce) {
+    onlyFillsUseNumbers = isInForce;
   }
 
   /** Returns whether a Logon takes the place of a ResendRequest, in both directions. */
@@ -127,12 +135,15 @@ final class SessionRules {
     FIXValue sender = message.valueOf(SenderCompID);
     boolean isInResetMode = Fields.isInResetMode(message);
     long lowest = hasResets && isInResetMode ? 0 : 1;
-    if (sequence < lowest || sender == null || !sender.contentEquals(session.compId)) {
+    if (sequence < lowest || sender == null || !Fields.isEqual(sender, session.compId)) {
       logout(session, "MsgSeqNum or SenderCompID is missing or wrong");
       return false;
     }
     if (isInResetMode) {
       reset(session, message);
+      return false;
+    }
+    if (onlyFillsUseNumbers && Fields.isEmptyGapFill(message)) {
       return false;
     }
     if (sequence != session.next) {
@@ -174,6 +185,9 @@ final class SessionRules {
   }
 
   private void fillGap(FixSession session, FIXMessage message, long sequence) throws Refusal {
+    if (onlyFillsUseNumbers) {
+      session.next = sequence; // if it is rejected, the message with this number is still to come
+    }
     long next = Fields.integer(message, NewSeqNo);
     if (isFix44 && next <= sequence) {
       throw new Refusal(
@@ -233,7 +247,7 @@ final class SessionRules {
     output
         .begin(TestRequest)
         .addField(TestReqID)
-        .setString(isConfirming ? RECEIPT + session.receipts.lastReport : "still there?");
+        .setString(isConfirming ? receiptPrefix() + session.receipts.lastReport : "still there?");
     output.send(session);
   }
 
@@ -261,10 +275,19 @@ final class SessionRules {
   /** Returns whether a Heartbeat confirms reports. */
   private boolean confirm(FixSession session, FIXMessage heartbeat) {
     FIXValue id = heartbeat.valueOf(TestReqID);
-    boolean isReceipt = hasResets && id != null && RECEIPT_FORM.matcher(id).matches();
+    String text = hasResets && id != null ? Fields.text(id) : "";
+    String prefix = receiptPrefix();
+    String number = text.startsWith(prefix) ? text.substring(prefix.length()) : "";
+    boolean isReceipt = OUTPUT_NUMBER.matcher(number).matches();
     if (isReceipt) {
-      session.receipts.confirm(Long.parseLong(id.toString().substring(RECEIPT.length())));
+      session.receipts.confirm(Long.parseLong(number));
+      session.recovery.onReceipt();
     }
     return isReceipt;
+  }
+
+  /** Output numbers are reused after a loss, so an answer from the lost history must not fit. */
+  private String receiptPrefix() {
+    return losses.isEmpty() ? RECEIPT : RECEIPT + losses.latestNs() + "-";
   }
 }

@@ -80,7 +80,12 @@ final class UsedIds {
     return orders.get(id);
   }
 
-  /** Returns true if no id of the current trading day has been evicted. */
+  /** Records that a loss of history may have taken some of the day's ids. */
+  void onLoss(long lossNs) {
+    isComplete &= lossNs < dayStartNs();
+  }
+
+  /** Returns true if no id of the current trading day has been evicted or lost. */
   boolean isComplete() {
     return isComplete;
   }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import quickfix.Application;
@@ -27,6 +28,7 @@ import quickfix.field.ExecType;
 import quickfix.field.GapFillFlag;
 import quickfix.field.MsgType;
 import quickfix.field.NewPassword;
+import quickfix.field.NoLinesOfText;
 import quickfix.field.OrdType;
 import quickfix.field.OrderQty;
 import quickfix.field.Password;
@@ -34,6 +36,7 @@ import quickfix.field.PossResend;
 import quickfix.field.Price;
 import quickfix.field.Side;
 import quickfix.field.Symbol;
+import quickfix.field.Text;
 import quickfix.field.TransactTime;
 import quickfix.field.Username;
 import quickfix.fix44.NewOrderSingle;
@@ -47,7 +50,7 @@ final class Counterparty implements Application, AutoCloseable {
   private static final int LONG_HEARTBEAT_S = 120;
 
   /** The number of times that each execution was received. */
-  final Map<Integer, Integer> executions = new ConcurrentHashMap<>();
+  final Map<Long, Integer> executions = new ConcurrentHashMap<>();
 
   /** The ExecTypes of each order, in order of arrival. */
   final Map<String, String> orders = new ConcurrentHashMap<>();
@@ -57,6 +60,9 @@ final class Counterparty implements Application, AutoCloseable {
 
   /** The reports that were ignored, because they give a status or are repeated with PossResend. */
   final AtomicInteger repeats = new AtomicInteger();
+
+  /** The texts of the News messages, without repeats. */
+  final Set<String> news = ConcurrentHashMap.newKeySet();
 
   final AtomicInteger logons = new AtomicInteger();
 
@@ -178,18 +184,22 @@ final class Counterparty implements Application, AutoCloseable {
 
   @Override
   public void fromApp(Message message, SessionID from) throws FieldNotFound {
+    if (message.getHeader().getString(MsgType.FIELD).equals(MsgType.NEWS)) {
+      news.add(message.getGroup(1, NoLinesOfText.FIELD).getString(Text.FIELD));
+      return;
+    }
     if (!message.getHeader().getString(MsgType.FIELD).equals(MsgType.EXECUTION_REPORT)) {
       surprise(message);
       return;
     }
     boolean isFlaggedRepeat =
         message.getHeader().isSetField(PossResend.FIELD)
-            && executions.containsKey(message.getInt(ExecID.FIELD));
+            && executions.containsKey(Long.valueOf(message.getString(ExecID.FIELD)));
     if (isFlaggedRepeat || message.getChar(ExecType.FIELD) == ExecType.ORDER_STATUS) {
       repeats.incrementAndGet();
       return;
     }
-    executions.merge(message.getInt(ExecID.FIELD), 1, Integer::sum);
+    executions.merge(Long.valueOf(message.getString(ExecID.FIELD)), 1, Integer::sum);
     orders.merge(
         message.getString(ClOrdID.FIELD), message.getString(ExecType.FIELD), String::concat);
   }

@@ -199,7 +199,9 @@ class DeliveriesTest {
             "35=A|",
             "35=8|37=new|"));
     expired = 2;
-    follow(connect(8, new SessionHistory(new Numbering(8, 2, 5, 4), 0, 2, 2, 6, 0)));
+    follow(
+        connect(
+            8, new SessionHistory(new Numbering(8, 2, 5, 4), 0, 2, 2, 6, 0, KeptMessages.NONE)));
     assertEquals(
         List.of(
             "35=A|34=1",
@@ -218,7 +220,8 @@ class DeliveriesTest {
   void shouldFillTheGapOfAWeekendOnlyIfItHeldNoReport() throws IOException {
     texts.addAll(List.of("35=A|", "35=8|37=friday|", "35=0|", "35=5|", "35=8|37=sunday|", "35=A|"));
     expired = 4;
-    Deliveries deliveries = connect(6, new SessionHistory(Numbering.NEVER_RESET, 2, 5, 5, 5, 0));
+    Deliveries deliveries =
+        connect(6, new SessionHistory(Numbering.NEVER_RESET, 2, 5, 5, 5, 0, KeptMessages.NONE));
     follow(deliveries);
     deliveries.again(3, 0);
     follow(deliveries);

@@ -5,6 +5,7 @@ import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.BytesOperation;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.Session;
+import io.hotpair.engine.service.HistoryLoss;
 import io.hotpair.fix.FixOperation.Kind;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordFlyweight;
@@ -63,7 +64,7 @@ final class FixServiceDriver implements AnswerOutput {
     answer = null;
     offer(
         kind,
-        policy == null ? 0 : policy.encode(),
+        policy == null ? 0 : policy.encodeForLogon(),
         DAY_END_S,
         "35=A|49=" + compId + "|34=" + number + "|52=x|" + rest);
     return answer;
@@ -98,6 +99,17 @@ final class FixServiceDriver implements AnswerOutput {
   void skipNext() {
     SkipTable skips = new SkipTable(List.of(new SkipTable.Skip(1, sequence + 1)));
     state.skipping(() -> skips);
+  }
+
+  /** Returns a cluster that continues from this state, a second after the lost history's end. */
+  FixServiceDriver afterLosing(FixServiceDriver lost) {
+    FixServiceDriver next = restored();
+    next.sequence++;
+    next.startNs = lost.startNs + (lost.sequence - next.sequence + 1_000) * 1_000_000;
+    long nowNs = next.startNs + next.sequence * 1_000_000;
+    next.state.at(1, next.sequence, nowNs);
+    next.service.onHistoryLoss(new HistoryLoss(2, sequence, nowNs));
+    return next;
   }
 
   /** Advances replicated time. */
@@ -193,7 +205,7 @@ final class FixServiceDriver implements AnswerOutput {
     RecordFlyweight flyweight = new RecordFlyweight().wrap(record, 0, length);
     if (flyweight.sessionId() >= FixSessions.FIRST_OWNER) {
       int at = RecordLayout.PAYLOAD_OFFSET + OutputEncoder.BLOCK_LENGTH;
-      String text = record.getStringWithoutLengthAscii(at, length - at).replace('\1', '|');
+      String text = FixText.text(new UnsafeBuffer(record, at, length - at), length - at);
       long owner = flyweight.sessionId() - FixSessions.FIRST_OWNER;
       said.add(owner + " " + flyweight.clientSequence() + " " + text);
     }

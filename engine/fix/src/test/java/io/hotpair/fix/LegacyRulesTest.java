@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.orderbook.OrderCommands;
 import io.hotpair.fix.FixOperation.Kind;
+import java.util.List;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +71,34 @@ class LegacyRulesTest {
         isCancel
             ? commands.cancelOrder(command, 0, id)
             : commands.reduceOrder(command, 0, id, 1 + random.nextInt(5)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, -1078907028", "4, 244724125", "6, 1034746444"})
+  void shouldKeepTheFaultsOfTheRelease(int version, int releasedHash) {
+    served = FixServiceDriver.ready(version);
+    served.logOn("KÖLN", Kind.LOGON, 1);
+    served.logOn("AUDIT", Kind.DROP_COPY_LOGON, 1);
+    LogonAnswer alice = served.logOn("ALICE", Kind.LOGON, 1);
+    String terms = "|54=1|38=5|40=2|44=10|60=x|";
+    for (String message :
+        List.of(
+            "D11=Ä-1|1=Köln|55=5" + terms,
+            "D11=Ö-1|55=5" + terms,
+            "D11=2|55=É" + terms,
+            "D11=3|55=5|21=é" + terms,
+            "D11=4|55=5|54=1|38=½|40=2|44=10|60=x|",
+            "G11=Å-2|41=Ü-1|55=5" + terms,
+            "F11=ç|41=Ü-2|60=x|",
+            "Ñ",
+            "4123=Y|36=NEXT|",
+            "4123=Y|36=1|",
+            "1112=à|")) {
+      long next = served.next(alice);
+      String fields = message.substring(1).replace("NEXT", Long.toString(next));
+      served.say(alice, "ALICE", message.charAt(0), next, fields);
+    }
+    assertEquals(releasedHash, 31 * served.take().hashCode() + served.snapshotHash());
   }
 
   @ParameterizedTest

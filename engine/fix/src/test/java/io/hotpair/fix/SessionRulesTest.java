@@ -63,17 +63,27 @@ class SessionRulesTest {
   }
 
   @Test
+  void shouldIgnoreAnEmptyGapFill() {
+    served.take();
+    served.say(alice, "ALICE", '4', 2, "43=Y|122=x|123=Y|36=2|");
+    served.say(alice, "ALICE", '4', 9, "43=Y|122=x|123=Y|36=9|");
+    assertEquals(List.of(), served.take());
+    served.say(alice, "ALICE", 'D', 2, ORDER);
+    assertEquals("35=8|150=0", FixText.select(served.take().get(0), 35, 150));
+  }
+
+  @Test
   void shouldRefuseToLowerTheSequenceNumber() {
     served.take();
     served.say(alice, "ALICE", '0', 2, "");
     served.say(alice, "ALICE", '4', 3, "36=2|");
-    served.say(alice, "ALICE", '4', 3, "123=Y|36=3|");
-    served.say(alice, "ALICE", 'D', 4, ORDER);
+    served.say(alice, "ALICE", '4', 3, "123=Y|36=2|");
+    served.say(alice, "ALICE", 'D', 3, ORDER);
     List<String> said = served.take();
     assertEquals(
         List.of(
             "0 2 35=3|45=3|371=36|372=4|373=5|58=NewSeqNo is 2, but 3 is next|",
-            "0 3 35=3|45=3|371=36|372=4|373=5|58=NewSeqNo is 3, but must be above MsgSeqNum,"
+            "0 3 35=3|45=3|371=36|372=4|373=5|58=NewSeqNo is 2, but must be above MsgSeqNum,"
                 + " which is 3|"),
         said.subList(0, 2));
     assertEquals("0 4 35=8|", said.get(2).substring(0, 9));
