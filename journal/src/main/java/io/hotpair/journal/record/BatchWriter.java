@@ -18,7 +18,12 @@ public final class BatchWriter extends PackWriter {
   private long clientSequence;
 
   public BatchWriter() {
-    super(PackLayout.OPERATIONS, MAX_LENGTH);
+    this(PackLayout.MAX_LENGTH);
+  }
+
+  /** Creates a writer whose batches exceed {@code ceiling} bytes only with a single record. */
+  public BatchWriter(int ceiling) {
+    super(PackLayout.OPERATIONS, MAX_LENGTH, ceiling);
   }
 
   /** Returns whether a record can be part of a batch. */

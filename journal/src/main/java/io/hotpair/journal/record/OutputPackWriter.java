@@ -27,7 +27,12 @@ public final class OutputPackWriter extends PackWriter {
 
   /** Creates an empty pack that grows to at most {@code maxLength} bytes. */
   public OutputPackWriter(int maxLength) {
-    super(PackLayout.OUTPUTS, maxLength);
+    this(maxLength, PackLayout.MAX_LENGTH);
+  }
+
+  /** Creates a writer whose packs exceed {@code ceiling} bytes only with a single output. */
+  public OutputPackWriter(int maxLength, int ceiling) {
+    super(PackLayout.OUTPUTS, maxLength, ceiling);
   }
 
   /**

@@ -25,6 +25,7 @@ public abstract sealed class PackWriter permits BatchWriter, OutputPackWriter {
 
   private final CRC32C crc = new CRC32C();
   private final UnsafeBuffer buffer;
+  private final int ceiling;
   private int maxLength;
   private int length;
   private int count;
@@ -33,7 +34,7 @@ public abstract sealed class PackWriter permits BatchWriter, OutputPackWriter {
   private long firstEpoch;
   private PackReader reader;
 
-  PackWriter(short marker, int maxLength) {
+  PackWriter(short marker, int maxLength, int ceiling) {
     if (maxLength < MIN_LENGTH || maxLength > PackLayout.MAX_LENGTH) {
       throw new IllegalArgumentException(
           "maxLength is "
@@ -43,18 +44,19 @@ public abstract sealed class PackWriter permits BatchWriter, OutputPackWriter {
               + " to "
               + PackLayout.MAX_LENGTH);
     }
-    this.maxLength = maxLength;
+    this.ceiling = Math.min(ceiling, PackLayout.MAX_LENGTH);
+    this.maxLength = Math.min(maxLength, ceiling);
     bytes = new byte[maxLength + MIN_LENGTH]; // a record is encoded to see whether it fits
     buffer = new UnsafeBuffer(bytes);
     buffer.putShort(0, marker, ByteOrder.LITTLE_ENDIAN);
   }
 
-  /** Lets packs grow to fill a datagram of the given payload length, up to the format's maximum. */
+  /** Lets packs grow to fill a datagram of the given payload length, up to the ceiling. */
   public final void growTo(int datagramLength) {
-    int wanted = Math.min(datagramLength, PackLayout.MAX_LENGTH);
+    int wanted = Math.min(datagramLength, ceiling);
     if (wanted > maxLength) {
       maxLength = wanted;
-      bytes = Arrays.copyOf(bytes, maxLength + MIN_LENGTH);
+      bytes = Arrays.copyOf(bytes, Math.max(bytes.length, maxLength + MIN_LENGTH));
       buffer.wrap(bytes);
     }
   }
@@ -77,7 +79,7 @@ public abstract sealed class PackWriter permits BatchWriter, OutputPackWriter {
 
   /** Keeps the record that was written since {@link #begin}, if it fits. */
   final boolean end(long epoch, long sequence) {
-    if (index > maxLength) {
+    if (index > maxLength && count > 0) {
       return false;
     }
     isSealed = false;

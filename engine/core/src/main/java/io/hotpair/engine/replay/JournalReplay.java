@@ -2,9 +2,9 @@ package io.hotpair.engine.replay;
 
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.AnswerOutput;
-import io.hotpair.engine.kernel.state.ClosedSessions;
 import io.hotpair.engine.kernel.state.NameReply;
 import io.hotpair.engine.kernel.state.RecordPlayer;
 import io.hotpair.engine.kernel.state.ReplicatedState;
@@ -402,7 +402,7 @@ public final class JournalReplay implements AutoCloseable {
       if (!hasForgottenName(session)) {
         closed.put(session.id(), new Sender(session.name(), session.clientKey()));
       }
-      if (closed.size() > ClosedSessions.CAPACITY) {
+      if (closed.size() > Capacity.CLOSED_SESSIONS.production()) {
         closed.remove(closed.keySet().iterator().next());
       }
     }

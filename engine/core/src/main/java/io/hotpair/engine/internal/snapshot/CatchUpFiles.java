@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.outputs.CopiedOutputs;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.journal.Journal;
@@ -21,7 +22,6 @@ public final class CatchUpFiles {
   private static final String COPIES_PREFIX = ".outputs-";
   private static final String DELETED_NAME = ".deleted";
   private static final int KEPT = 3;
-  private static final int INSTALL_STEPS = 32;
 
   private final SnapshotStore store;
   private final Disk disk;
@@ -76,7 +76,7 @@ public final class CatchUpFiles {
   }
 
   CopiedOutputs copyInto(Journal copies, SnapshotFile snapshot) {
-    return new CopiedOutputs(logs.own(), copies, snapshot);
+    return new CopiedOutputs(logs.own(), copies, snapshot, store.capacities);
   }
 
   void deleteCopies() throws IOException {
@@ -115,8 +115,8 @@ public final class CatchUpFiles {
   }
 
   /** Returns how many bytes of the copies an installation moves before it frees them. */
-  static long installStep(long copiedBytes) {
-    return 1 + copiedBytes / INSTALL_STEPS;
+  long installStep(long copiedBytes) {
+    return 1 + copiedBytes / store.capacities.get(Capacity.INSTALL_STEPS).value();
   }
 
   /** Thread-safe. */

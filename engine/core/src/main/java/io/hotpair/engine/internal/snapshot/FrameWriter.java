@@ -1,5 +1,8 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -12,14 +15,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class FrameWriter {
   private static final int INITIAL_CAPACITY = 32 << 10;
 
-  /**
-   * The number of bytes written between fsyncs. A non-preemptible kernel runs no other thread on
-   * the core during an fsync, so flushing tens of megabytes at once would delay those threads by
-   * milliseconds.
-   */
-  private static final int FORCE_BYTES = 256 << 10;
-
   private final Disk.OpenFile file;
+  private final Limit fsyncBytes;
   private final Pacer pacer;
   private final CRC32C crc = new CRC32C();
   private final CRC32C heads = new CRC32C();
@@ -30,6 +27,11 @@ final class FrameWriter {
   private long forced;
 
   FrameWriter(Disk.OpenFile file, Pacer pacer) {
+    this(file, pacer, Capacities.PRODUCTION.get(Capacity.SNAPSHOT_FSYNC_BYTES));
+  }
+
+  FrameWriter(Disk.OpenFile file, Pacer pacer, Limit fsyncBytes) {
+    this.fsyncBytes = fsyncBytes;
     this.file = file;
     this.pacer = pacer;
   }
@@ -83,7 +85,7 @@ final class FrameWriter {
     file.write(ByteBuffer.wrap(pending.byteArray(), 0, length), written);
     written += length;
     length = 0;
-    if (written - forced >= FORCE_BYTES) {
+    if (fsyncBytes.isReachedBy(written - forced)) {
       file.force();
       forced = written;
     }

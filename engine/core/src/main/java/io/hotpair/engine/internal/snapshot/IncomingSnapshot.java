@@ -220,7 +220,7 @@ final class IncomingSnapshot implements AutoCloseable {
     LongSummaryStatistics segments =
         copies.usage().stream().mapToLong(SegmentUsage::bytes).summaryStatistics();
     // An installation cannot be undone, so its room must be there before it begins.
-    hasSpace = store.hasSpace(CatchUpFiles.installStep(segments.getSum()) + segments.getMax());
+    hasSpace = store.hasSpace(files.installStep(segments.getSum()) + segments.getMax());
     boolean isNearlyFull = !hasSpace || !store.hasSpace(SPARE_BYTES);
     bytesToFree = isNearlyFull ? segments.getSum() : 0;
     if (isNearlyFull) {

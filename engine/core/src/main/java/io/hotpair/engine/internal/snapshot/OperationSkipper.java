@@ -56,7 +56,7 @@ public record OperationSkipper(
     Skipped skipped;
     int call;
     int rules;
-    try (ShadowState shadow = new ShadowState(services.get(), sessionWindow)) {
+    try (ShadowState shadow = new ShadowState(services.get(), sessionWindow, store.capacities)) {
       advanceToBefore(sequence, shadow);
       Throwable failure = failureAt(sequence, shadow);
       ReplicatedState state = shadow.state();
@@ -112,7 +112,7 @@ public record OperationSkipper(
    */
   private void writeSnapshot(long sequence) {
     SnapshotHeader header;
-    try (ShadowState shadow = new ShadowState(services.get(), sessionWindow)) {
+    try (ShadowState shadow = new ShadowState(services.get(), sessionWindow, store.capacities)) {
       advanceToBefore(sequence, shadow);
       shadow.replay(journal, sequence);
       header = shadow.header(cluster);

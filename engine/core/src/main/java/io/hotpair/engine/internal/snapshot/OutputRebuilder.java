@@ -32,7 +32,8 @@ public final class OutputRebuilder {
    */
   public void rebuild(SnapshotFile target, Supplier<ReplicatedService> services, int window) {
     long last = log.lastSequence();
-    try (ShadowState shadow = new ShadowState(services.get(), new Appender(), window)) {
+    try (ShadowState shadow =
+        new ShadowState(services.get(), new Appender(), window, store.capacities)) {
       for (SnapshotFile snapshot : snapshotsUpTo(target)) {
         if (snapshot.outputs() <= last) {
           shadow.restore(snapshot, Pacer.none());

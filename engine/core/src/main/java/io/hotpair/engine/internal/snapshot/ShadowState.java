@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.RecordPlayer;
@@ -29,15 +30,16 @@ final class ShadowState implements AutoCloseable {
   private boolean isRestoring;
   private boolean hasAppliedOperation;
 
-  ShadowState(ReplicatedService service, int sessionWindow) {
-    this(service, AnswerOutput.NONE, sessionWindow);
+  ShadowState(ReplicatedService service, int sessionWindow, Capacities capacities) {
+    this(service, AnswerOutput.NONE, sessionWindow, capacities);
   }
 
   /** Starts a new service instance, which this object discards in the end. */
-  ShadowState(ReplicatedService service, AnswerOutput output, int sessionWindow) {
+  ShadowState(
+      ReplicatedService service, AnswerOutput output, int sessionWindow, Capacities capacities) {
     this.service = service;
     try {
-      state = new ReplicatedState(service, output, sessionWindow);
+      state = new ReplicatedState(service, output, sessionWindow, capacities);
     } catch (Throwable e) {
       ServiceInstances.discard(service);
       throw e;

@@ -29,12 +29,6 @@ public final class SnapshotManager {
    */
   public static final String FAILED_REQUEST_NAME = "REQUEST.failed";
 
-  /**
-   * The maximum number of records replayed in one call to {@link #work}, which takes a fraction of
-   * a second. The background thread runs its other tasks between calls.
-   */
-  private static final long PIECE_RECORDS = 1 << 16;
-
   /** A snapshot is overdue once the journal has grown by this many intervals since its start. */
   private static final int OVERDUE_INTERVALS = 2;
 
@@ -251,8 +245,7 @@ public final class SnapshotManager {
       if (now != Purpose.REQUESTED) { // an operator may know better than the estimate
         snapshotter.requireRoom();
       }
-      if (snapshotter.follow(
-          PIECE_RECORDS, paceOf(now), now == Purpose.PROOF ? null : events::onTaken)) {
+      if (snapshotter.follow(paceOf(now), now == Purpose.PROOF ? null : events::onTaken)) {
         finish(now);
       }
     } catch (Throwable e) { // the service's code runs here, and can throw anything

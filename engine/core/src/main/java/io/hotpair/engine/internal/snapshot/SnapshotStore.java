@@ -1,5 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.state.Baseline;
 import io.hotpair.engine.kernel.state.CorruptSnapshotException;
 import io.hotpair.engine.kernel.state.HostFailure;
@@ -45,6 +47,10 @@ public final class SnapshotStore {
   private static final long CHECK_BYTES = 1 << 20;
 
   final OpenProof openProof;
+
+  /** The capacities of the node whose snapshots these are. */
+  final Capacities capacities;
+
   private final Disk disk;
   private final Path directory;
   private volatile Newest newest = Newest.NONE;
@@ -91,6 +97,11 @@ public final class SnapshotStore {
   }
 
   public SnapshotStore(Disk disk, Path nodeDirectory) {
+    this(disk, nodeDirectory, Capacities.PRODUCTION);
+  }
+
+  public SnapshotStore(Disk disk, Path nodeDirectory, Capacities capacities) {
+    this.capacities = capacities;
     this.disk = disk;
     directory = nodeDirectory.resolve(DIRECTORY_NAME);
     openProof = new OpenProof(disk, nodeDirectory);
@@ -331,7 +342,8 @@ public final class SnapshotStore {
     Path aside = directory.resolve(ASIDE_PREFIX + target.getFileName());
     try {
       try (Disk.OpenFile file = disk.create(aside)) {
-        FrameWriter writer = new FrameWriter(file, pacer);
+        FrameWriter writer =
+            new FrameWriter(file, pacer, capacities.get(Capacity.SNAPSHOT_FSYNC_BYTES));
         HeaderCodec codec = new HeaderCodec();
         codec.writeHeader(header, writer);
         writeState(state, writer);

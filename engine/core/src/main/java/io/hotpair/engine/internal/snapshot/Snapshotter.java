@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.state.CorruptSnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
@@ -104,8 +105,7 @@ public final class Snapshotter {
   }
 
   /**
-   * Advances the second instance by at most {@code most} records, and returns whether it has
-   * reached its goal.
+   * Advances the second instance by one step, and returns whether it has reached its goal.
    *
    * @param pace {@link #guarded}, or a pacer that is derived from it
    * @param onTaken receives the snapshot at the goal, or is null if none must be written
@@ -114,9 +114,9 @@ public final class Snapshotter {
    * @throws SnapshotDivergenceException if any other instance differs
    * @throws SnapshotException if the snapshot cannot be taken; the next call starts over
    */
-  boolean follow(long most, Pacer pace, Consumer<Taken> onTaken) {
+  boolean follow(Pacer pace, Consumer<Taken> onTaken) {
     try {
-      advance(most, pace);
+      advance(pace);
       if (position() < goal) {
         return false;
       }
@@ -135,11 +135,11 @@ public final class Snapshotter {
   }
 
   /** No local variable refers to the instance here, because a proof replaces the instance. */
-  private void advance(long most, Pacer pace) {
+  private void advance(Pacer pace) {
     long startNs = System.nanoTime();
     ensureInstance();
     long from = position();
-    long to = from + Math.min(goal - from, most);
+    long to = from + store.capacities.get(Capacity.SNAPSHOT_STEP_RECORDS).cap(goal - from);
     LongSupplier halfway = () -> TrialPoint.between(position(), goal, source.journal(), pace);
     while (true) {
       long trialAt = proof.plan(instance.get(), goal, source.rules(), halfway);
@@ -243,7 +243,8 @@ public final class Snapshotter {
   private void createInstance() {
     heap.onCreating();
     heap.check();
-    instance.set(new ShadowState(subject.services().get(), subject.sessionWindow()));
+    instance.set(
+        new ShadowState(subject.services().get(), subject.sessionWindow(), store.capacities));
     if (subject.services() instanceof CheckedServiceFactory factory) {
       factory.sharedState().check(instance.get().service());
     }

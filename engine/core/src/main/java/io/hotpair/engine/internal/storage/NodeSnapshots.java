@@ -68,7 +68,7 @@ public final class NodeSnapshots implements AutoCloseable {
     clock = port.clock();
     nextNs = clock.nanoTime();
     cluster = plan.cluster();
-    store = new SnapshotStore(port.disk(), plan.directory());
+    store = new SnapshotStore(port.disk(), plan.directory(), plan.capacities());
     store.prepare();
     events = new LoggedSnapshotEvents(plan.log(), health);
     pacer = port.pacer(settings.cpuPercent()).checking(pulse::beat);

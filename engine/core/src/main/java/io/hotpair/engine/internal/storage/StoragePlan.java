@@ -5,6 +5,7 @@ import io.hotpair.engine.internal.launch.ReplicaPlan;
 import io.hotpair.engine.internal.launch.ReplicaSettings;
 import io.hotpair.engine.internal.launch.SnapshotSettings;
 import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
+import io.hotpair.engine.kernel.model.Capacities;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,8 @@ public record StoragePlan(
     OutputLimits outputs,
     Supplier<String> service,
     @Nullable CheckedServiceFactory factory,
-    AdapterLog log) {
+    AdapterLog log,
+    Capacities capacities) {
 
   public static StoragePlan of(ReplicaPlan plan) {
     ReplicaSettings settings = plan.settings();
@@ -36,6 +38,7 @@ public record StoragePlan(
         OutputLimits.of(settings.all),
         plan.application().service()::name,
         plan.application().factory(),
-        AdapterLog.of(plan.log()));
+        AdapterLog.of(plan.log()),
+        settings.pipeline.capacities());
   }
 }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.client;
 
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.state.AnswerBuffers;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -18,7 +19,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * free slot returns a large buffer to a bounded pool. Not thread-safe.
  */
 final class Outbox {
-  private static final int SEND_AGAIN_LIMIT = 256;
 
   /** A session that has needed one in this many slots keeps them all, in the order of their use. */
   private static final int BUSY_FRACTION = 8;
@@ -28,6 +28,7 @@ final class Outbox {
   private final RetransmitPolicy policy;
   private final long reach;
   private final SendLimit limit;
+  private final Limit resentPerPoll;
   private final Sender sender;
   private final SessionListener listener;
   private final AnswerBuffers buffers = new AnswerBuffers();
@@ -61,11 +62,13 @@ final class Outbox {
       long reach,
       SendLimit limit,
       long sendAgainAfterNs,
+      Limit resentPerPoll,
       Sender sender,
       SessionListener listener) {
     entries = new Entry[window];
     policy = new RetransmitPolicy(sendAgainAfterNs);
     this.reach = reach;
+    this.resentPerPoll = resentPerPoll;
     this.limit = limit;
     this.sender = sender;
     this.listener = listener;
@@ -141,7 +144,7 @@ final class Outbox {
   void onTime(long nowNs) {
     policy.onTime(oldest, next, nowNs);
     long from = policy.from(oldest);
-    long end = Math.min(policy.end(), from + SEND_AGAIN_LIMIT);
+    long end = from + resentPerPoll.cap(policy.end() - from);
     assert end <= next : "a resend of an operation that was never offered";
     for (long at = from; at < end; at++) {
       Entry entry = entry(at);

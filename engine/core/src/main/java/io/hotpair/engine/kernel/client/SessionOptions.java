@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.client;
 
+import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.session.NameGate;
 import io.hotpair.engine.session.SessionName;
 
@@ -21,6 +22,27 @@ public record SessionOptions(
     int observerId,
     boolean isOneAnswerEnough,
     long timeoutNs,
-    ClientTimings timings) {
+    ClientTimings timings,
+    Capacities capacities) {
   public static final int NO_OBSERVER = -1;
+
+  /** Creates options with the capacities of production. */
+  public SessionOptions(
+      SessionName name,
+      NameGate gate,
+      boolean keepsChecksums,
+      int observerId,
+      boolean isOneAnswerEnough,
+      long timeoutNs,
+      ClientTimings timings) {
+    this(
+        name,
+        gate,
+        keepsChecksums,
+        observerId,
+        isOneAnswerEnough,
+        timeoutNs,
+        timings,
+        Capacities.PRODUCTION);
+  }
 }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.client;
 
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.Generations;
 import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.model.RulesFeature;
@@ -111,6 +112,7 @@ public final class SessionRequests {
         port.reach(),
         port.sendLimit(),
         sendAgainAfterNs,
+        options.capacities().get(Capacity.RESENT_PER_POLL),
         new Sender(port, sessionId),
         listener);
   }

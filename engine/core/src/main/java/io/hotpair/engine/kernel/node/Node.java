@@ -1,5 +1,7 @@
 package io.hotpair.engine.kernel.node;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.node.catchup.CatchUp;
 import io.hotpair.engine.kernel.node.links.LinkFeeds;
@@ -101,6 +103,7 @@ public final class Node implements AutoCloseable {
     nodeId = nodeSettings.nodeId();
     register = setup.register();
     settings = nodeSettings.pipeline();
+    Capacities capacities = settings.capacities();
     journal = ports.journal();
     applicable = new RuleVersions(ReplicatedState.RULES, service.rulesVersion());
     protocol =
@@ -110,7 +113,8 @@ public final class Node implements AutoCloseable {
             settings.ringSize(),
             settings.configuration().operationMaxLength(),
             ports.clocks().monotonic(),
-            ports.events().stageTimes());
+            ports.events().stageTimes(),
+            capacities);
     producers = new ProducerQueues(ring);
 
     NanoClock clock = ports.clocks().monotonic();
@@ -129,7 +133,7 @@ public final class Node implements AutoCloseable {
         new RelayInbox(ring, protocol, ingress, sharedRole, settings.sessionTimeoutNs(), ports);
 
     int window = settings.configuration().sessionWindow();
-    ReplicatedState state = new ReplicatedState(service, egress, window);
+    ReplicatedState state = new ReplicatedState(service, egress, window, capacities);
     state.skipping(journal::skips);
     state.onInvalidLength(ports.events()::onInvalidAnswerLength);
     egress.sessions(state.sessions());
@@ -142,7 +146,8 @@ public final class Node implements AutoCloseable {
             applyStage::backlog,
             state.timers(),
             sharedRole,
-            ports.clocks());
+            ports.clocks(),
+            capacities.get(Capacity.TIMERS_IN_FLIGHT));
     links = new LinkFeeds(ring, protocol, ports, this::applied, timers::inFlight);
     DigestComparison comparison =
         new DigestComparison(applyStage.digests(), protocol, ports.events());
@@ -169,7 +174,8 @@ public final class Node implements AutoCloseable {
             protocol,
             ports.network(),
             pipeline.budget(),
-            ports.events()::onUnreadableRecord);
+            ports.events()::onUnreadableRecord,
+            capacities);
     boolean hasOutputLog = setup.outputs() != null && state.outputStreams() != null;
     Journal outputLog = hasOutputLog ? setup.outputs().log().get() : null;
     outputs = setup.outputs() == null ? null : newOutputSender(setup.outputs(), outputLog);
@@ -188,7 +194,12 @@ public final class Node implements AutoCloseable {
   private OutputSender newOutputSender(NodeSetup.OutputPorts storage, @Nullable Journal log) {
     OutputLog kept = null;
     if (log != null) {
-      kept = new OutputLog(log, journal.lastSequence(), ports.events()::onCorruptOutputReplaced);
+      kept =
+          new OutputLog(
+              log,
+              journal.lastSequence(),
+              ports.events()::onCorruptOutputReplaced,
+              settings.capacities());
       catchUp.withOutputs(kept::end, log, ports.events()::onUnreadableOutput);
     }
     OutputSender sender =
@@ -198,7 +209,8 @@ public final class Node implements AutoCloseable {
             ports.network()::openOutputs,
             storage.late(),
             storage.holds(),
-            settings.maxSessions());
+            settings.maxSessions(),
+            settings.capacities());
     egress.outputs(sender);
     return sender;
   }

@@ -1,5 +1,7 @@
 package io.hotpair.engine.kernel.node;
 
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
@@ -40,13 +42,8 @@ public final class RelayInbox {
    */
   private static final long MAX_SILENCE_NS = 1_500_000_000;
 
-  /**
-   * The maximum number of relayed messages to accept in one duty cycle. Direct messages have the
-   * same limit.
-   */
-  private static final int MAX_PER_CYCLE = 512;
-
   private final int nodeId;
+  private final Limit perCycle;
   private final ReplicaProtocol protocol;
   private final ClientSequences sequences;
   private final IngressFeed ingress;
@@ -110,6 +107,7 @@ public final class RelayInbox {
     this.sharedRole = sharedRole;
     nodeId = protocol.self().nodeId();
     sequences = ring.clientSequences();
+    perCycle = ring.capacities().get(Capacity.RELAYED_PER_CYCLE);
     output = ports.network();
     events = ports.events();
     // Leaves time for a relayed keep-alive before the session expires.
@@ -127,7 +125,7 @@ public final class RelayInbox {
     if (protocol.role() != NodeRole.PRIMARY || sharedRole.isIntakeStopped()) {
       return true; // the client retransmits
     }
-    if (!ingress.isReadyForRelayed() || takenInCycle >= MAX_PER_CYCLE) {
+    if (!ingress.isReadyForRelayed() || perCycle.isReachedBy(takenInCycle)) {
       return false;
     }
     // Relayed messages are polled first. Half of the free slots is left for the other clients.

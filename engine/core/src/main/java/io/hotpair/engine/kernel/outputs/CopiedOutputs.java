@@ -1,5 +1,7 @@
 package io.hotpair.engine.kernel.outputs;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.Invariants;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.StateSnapshot;
@@ -23,6 +25,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class CopiedOutputs {
   private final Journal own;
   private final Journal copies;
+  private final Capacities capacities;
   private final long target;
   private final boolean isPacking;
   private final OutputWriter writer;
@@ -40,7 +43,8 @@ public final class CopiedOutputs {
   }
 
   /** Creates the copy of the outputs that were published before a snapshot. */
-  public CopiedOutputs(Journal own, Journal copies, StateSnapshot snapshot) {
+  public CopiedOutputs(Journal own, Journal copies, StateSnapshot snapshot, Capacities capacities) {
+    this.capacities = capacities;
     this.own = own;
     this.copies = copies;
     target = snapshot.outputs();
@@ -49,7 +53,7 @@ public final class CopiedOutputs {
   }
 
   private OutputWriter writerOf(Journal log) {
-    OutputWriter created = new OutputWriter(log);
+    OutputWriter created = new OutputWriter(log, capacities);
     created.isPacking(isPacking);
     return created;
   }
@@ -155,6 +159,7 @@ public final class CopiedOutputs {
         onOutput.run();
         if (own.appendedBytes() - freedAt >= stepBytes) {
           log.flush();
+          capacities.get(Capacity.INSTALL_STEPS).onReached();
           own.force();
           copies.prune(log.last() - 1); // keeps an output to compare after a crash
           freedAt = own.appendedBytes();

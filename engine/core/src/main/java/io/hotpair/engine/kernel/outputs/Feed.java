@@ -29,7 +29,9 @@ final class Feed {
   private final AnswerChannel channel;
 
   /** The outputs that wait for {@link #flush}. No other feed needs the same pack. */
-  private final OutputPackWriter pack = new OutputPackWriter(FIRST_PACK_LENGTH);
+  private final OutputPackWriter pack;
+
+  private final int packBytes;
 
   private OutputSender.Clients shared = OutputSender.Clients.NONE;
   private long lastPacked;
@@ -44,10 +46,12 @@ final class Feed {
   private final AtomicReference<FollowRequest> posted = new AtomicReference<>();
   private volatile boolean isGivenUp;
 
-  Feed(FollowRequest request, long streamId, AnswerChannel channel) {
+  Feed(FollowRequest request, long streamId, AnswerChannel channel, int packBytes) {
     this.request = request;
     this.streamId = streamId;
     this.channel = channel;
+    this.packBytes = packBytes;
+    pack = new OutputPackWriter(FIRST_PACK_LENGTH, packBytes);
     next = request.number() + 1;
     epoch = request.epoch();
     ask = request.ask();
@@ -55,7 +59,7 @@ final class Feed {
 
   /** Returns a new feed on the same channel that starts at the position in the given request. */
   Feed restarted(FollowRequest again) {
-    return new Feed(again, streamId, channel);
+    return new Feed(again, streamId, channel, packBytes);
   }
 
   FollowRequest request() {
@@ -146,7 +150,7 @@ final class Feed {
     // A faster subscriber makes short packs. With their headers, a slow one would never catch up.
     boolean isBehind = hasUnsent() || slab.next(address) != PackSlab.NONE;
     boolean isPack = PackLayout.isPack(bytes, offset, length);
-    if (isBegun || (isBehind && isPack && length < FIRST_PACK_LENGTH / 2)) {
+    if (isBegun || (isBehind && isPack && length < Math.min(FIRST_PACK_LENGTH, packBytes) / 2)) {
       reader.load(bytes, offset, length);
       while (reader.next()) {
         if (!send(reader.output())) {

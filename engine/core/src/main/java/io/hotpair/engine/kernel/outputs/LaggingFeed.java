@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.outputs;
 
-import io.hotpair.engine.kernel.state.OutputStreams;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.OutputRecord;
@@ -12,19 +13,6 @@ import org.agrona.collections.LongArrayList;
  * then sends the outputs in order. Runs on one background thread, which may block.
  */
 final class LaggingFeed {
-  private static final int LIMIT = 256;
-  private static final int MAX_FEW = OutputStreams.MARK_INTERVAL / 16;
-
-  /**
-   * How many outputs a feed reads past for a subscriber that is ahead. A search is faster beyond.
-   */
-  private static final int MAX_SKIPPED = 64 * OutputStreams.MARK_INTERVAL;
-
-  /** A step back costs as much as reading this many outputs, because the log's index is sparse. */
-  private static final int READS_PER_SEEK = 128;
-
-  /** The {@link PackSlab} is likely to have this many of the latest outputs. */
-  static final int NEAR_END = 512;
 
   private static final String CAUSES =
       "after a restore, a forced promotion or a power failure of all hosts";
@@ -149,7 +137,7 @@ final class LaggingFeed {
             || (again.number() == passedNumber && again.epoch() == passedEpoch);
     if (passedNumber == 0
         || (wanted > passedNumber && !isChecked)
-        || wanted - passedNumber > MAX_SKIPPED) {
+        || log.limit(Capacity.LAGGING_SKIPPED).isExceededBy(wanted - passedNumber)) {
       return State.ENDED;
     }
     feed.moveTo(again);
@@ -238,8 +226,10 @@ final class LaggingFeed {
    * that output was deleted, or the histories differ.
    */
   private State search() {
+    Limit maxFew = log.limit(Capacity.LAGGING_SINGLE_READS);
+    Limit readsPerSeek = log.limit(Capacity.READS_PER_SEEK);
     for (int reads = 0; output.number() > feed.next(); reads++) {
-      if (reads == OutputSearch.READS_PER_TURN) {
+      if (log.limit(Capacity.SEARCH_READS_PER_TURN).isReachedBy(reads)) {
         return pauseSearch();
       }
       boolean isMarkBehind = OutputSearch.mayJump(output, feed.next(), log);
@@ -247,8 +237,9 @@ final class LaggingFeed {
       boolean isScanCheaper =
           !isMarkBehind
               && output.previous() >= from
-              && output.position() - from <= READS_PER_SEEK * (output.number() - feed.next() - 1);
-      if (isMarkBehind || isScanCheaper || few.size() == MAX_FEW) {
+              && output.position() - from
+                  <= readsPerSeek.value() * (output.number() - feed.next() - 1);
+      if (isMarkBehind || isScanCheaper || maxFew.isReachedBy(few.size())) {
         few.clear();
         few.addLong(0); // marks the list as incomplete
       } else {
@@ -260,6 +251,7 @@ final class LaggingFeed {
         return State.ENDED;
       }
       if (isScanCheaper) {
+        readsPerSeek.onReached();
         scanToWanted(from);
         return pauseSearch(); // a scan uses up the turn
       }
@@ -271,7 +263,7 @@ final class LaggingFeed {
     }
     long wanted = output.position();
     few.addLong(wanted);
-    if (few.getLong(0) == 0 || few.size() > MAX_FEW) {
+    if (few.getLong(0) == 0 || maxFew.isExceededBy(few.size())) {
       few.clear();
       position = wanted - 1;
       cursor.seek(wanted);
@@ -340,7 +332,8 @@ final class LaggingFeed {
   }
 
   private boolean readOn() {
-    for (int count = 0; count < LIMIT; count++) {
+    Limit perTurn = log.limit(Capacity.LAGGING_READS_PER_TURN);
+    for (int count = 0; !perTurn.isReachedBy(count); count++) {
       if (!isRecordWaiting) {
         // Serve only outputs that the node has reproduced since its start.
         if (position >= log.end() || !cursor.next()) {
@@ -360,7 +353,7 @@ final class LaggingFeed {
         passedPosition = output.position();
       }
     }
-    return log.end() - position < NEAR_END;
+    return !log.limit(Capacity.LAGGING_NEAR_END).isReachedBy(log.end() - position);
   }
 
   void close() {

@@ -1,5 +1,8 @@
 package io.hotpair.engine.kernel.outputs;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.OutputStreams;
 import java.util.ArrayDeque;
@@ -12,14 +15,6 @@ import java.util.concurrent.TimeUnit;
  * thread unless a method states otherwise.
  */
 public final class LinkHold {
-  /**
-   * Samples are at least this fraction of the backlog apart. Their distances therefore grow
-   * geometrically, and even the longest log has fewer than 3,000 of them.
-   */
-  private static final int STEPS = 64;
-
-  /** A link that keeps up reaches a sample sooner than this, and so needs no search. */
-  private static final long SEARCH_INTERVAL_NS = TimeUnit.SECONDS.toNanos(3);
 
   /**
    * A target repeats its confirmation every second. After a forced promotion, its epochs can be
@@ -35,6 +30,8 @@ public final class LinkHold {
   private final String name;
   private final String stream;
   private final long firstFollowerId;
+  private final Limit steps;
+  private final Limit searchIntervalNs;
   private final Deque<Sample> samples = new ArrayDeque<>();
   private Sample released = Sample.START;
   private boolean isConfirming;
@@ -52,7 +49,9 @@ public final class LinkHold {
   private volatile long lag;
   private volatile long heldOutputs;
 
-  LinkHold(String name, String stream, long firstFollowerId) {
+  LinkHold(String name, String stream, long firstFollowerId, Capacities capacities) {
+    steps = capacities.get(Capacity.LINK_HOLD_STEPS);
+    searchIntervalNs = capacities.get(Capacity.LINK_SEARCH_NS);
     this.firstFollowerId = firstFollowerId;
     this.name = name;
     this.stream = stream;
@@ -109,8 +108,12 @@ public final class LinkHold {
     long id = streamId(streams);
     Sample now = new Sample(streams.lastNumber(id), streams.lastEpoch(id), streams.position());
     Sample last = samples.pollLast();
-    if (last != null && last.number() != now.number() && isAStepFurther(last)) {
-      samples.addLast(last);
+    if (last != null && last.number() != now.number()) {
+      if (isAStepFurther(last)) {
+        samples.addLast(last);
+      } else {
+        steps.onReached();
+      }
     }
     assert now.number() <= now.position() : "a stream has no more outputs than the log";
     samples.addLast(now);
@@ -120,7 +123,7 @@ public final class LinkHold {
   private boolean isAStepFurther(Sample next) {
     return samples.isEmpty()
         || next.position() - samples.getLast().position()
-            > (next.position() - samples.getFirst().position()) / STEPS;
+            > (next.position() - samples.getFirst().position()) / steps.value();
   }
 
   /**
@@ -138,7 +141,7 @@ public final class LinkHold {
     } else if (search == null
         && latest != null
         && isBeforeSamples(latest.number())
-        && Math.abs(nowNs - progressNs) >= SEARCH_INTERVAL_NS) {
+        && searchIntervalNs.isReachedBy(Math.abs(nowNs - progressNs))) {
       search = new OutputSearch(log, streams.lastPosition(streamId(streams)), latest.number());
       background.take(search);
     }

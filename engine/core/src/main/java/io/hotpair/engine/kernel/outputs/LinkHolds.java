@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.outputs;
 
+import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.state.OutputStreams;
 import java.util.List;
 import java.util.Queue;
@@ -32,6 +33,7 @@ public final class LinkHolds {
   private static final int MAX_UNDECLARED = 64;
 
   private final int maxLinks;
+  private final Capacities capacities;
   private final Consumer<String> onUndeclared;
   private final Queue<Arrived> arrived = new ConcurrentLinkedQueue<>();
   private volatile List<LinkHold> links;
@@ -41,7 +43,11 @@ public final class LinkHolds {
 
   /** Creates a tracker that ignores all other links. {@link #nameOf} forms the names. */
   public LinkHolds(List<String> names) {
-    this(names, 0, stream -> {});
+    this(names, Capacities.PRODUCTION);
+  }
+
+  public LinkHolds(List<String> names, Capacities capacities) {
+    this(names, 0, stream -> {}, capacities);
   }
 
   /**
@@ -51,17 +57,22 @@ public final class LinkHolds {
    * @param onUndeclared receives the stream of each such link.
    */
   public LinkHolds(List<String> names, Consumer<String> onUndeclared) {
-    this(names, MAX_UNDECLARED, onUndeclared);
+    this(names, MAX_UNDECLARED, onUndeclared, Capacities.PRODUCTION);
   }
 
-  private LinkHolds(List<String> names, int maxUndeclared, Consumer<String> onUndeclared) {
+  private LinkHolds(
+      List<String> names, int maxUndeclared, Consumer<String> onUndeclared, Capacities capacities) {
+    this.capacities = capacities;
     links =
         names.stream()
             .distinct()
             .map(
                 name ->
                     new LinkHold(
-                        name, name.substring(0, name.indexOf(ARROW)), newFollowerId(name, 0)))
+                        name,
+                        name.substring(0, name.indexOf(ARROW)),
+                        newFollowerId(name, 0),
+                        capacities))
             .toList();
     maxLinks = links.size() + maxUndeclared;
     this.onUndeclared = onUndeclared;
@@ -155,7 +166,8 @@ public final class LinkHolds {
   /** Only a link confirms outputs, and it needs the cluster's key for that. */
   private void adopt(long followerId, String stream) {
     if (!stream.isEmpty() && links.size() < maxLinks) {
-      LinkHold found = new LinkHold(nameOf(stream, "?"), stream, followerId & ~RANDOM_MASK);
+      LinkHold found =
+          new LinkHold(nameOf(stream, "?"), stream, followerId & ~RANDOM_MASK, capacities);
       links = Stream.concat(links.stream(), Stream.of(found)).toList();
       onUndeclared.accept(stream);
     }

@@ -1,6 +1,9 @@
 package io.hotpair.engine.kernel.outputs;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.Invariants;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
@@ -21,6 +24,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class OutputLog {
   private final Journal journal;
+  private final Capacities capacities;
   private final OutputWriter writer;
   private final long lastReplayed;
   private final Consumer<String> onCorrupt;
@@ -37,10 +41,16 @@ public final class OutputLog {
    * @param onCorrupt receives the cause when replay replaces corrupt outputs.
    */
   public OutputLog(Journal journal, long lastReplayed, Consumer<String> onCorrupt) {
+    this(journal, lastReplayed, onCorrupt, Capacities.PRODUCTION);
+  }
+
+  public OutputLog(
+      Journal journal, long lastReplayed, Consumer<String> onCorrupt, Capacities capacities) {
+    this.capacities = capacities;
     this.journal = journal;
     this.lastReplayed = lastReplayed;
     this.onCorrupt = onCorrupt;
-    writer = new OutputWriter(journal);
+    writer = new OutputWriter(journal, capacities);
   }
 
   /**
@@ -190,6 +200,11 @@ public final class OutputLog {
   /** Returns the position of the first retained output. Thread-safe. */
   public long first() {
     return journal.firstSequence();
+  }
+
+  /** Returns a limit for the readers of this log. Thread-safe. */
+  Limit limit(Capacity capacity) {
+    return capacities.get(capacity);
   }
 
   /** Opens a cursor at a position. Thread-safe. */

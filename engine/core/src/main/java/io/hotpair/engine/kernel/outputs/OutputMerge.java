@@ -1,5 +1,8 @@
 package io.hotpair.engine.kernel.outputs;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.journal.record.Checksum;
 import io.hotpair.journal.record.OutputRecord;
 import java.util.Arrays;
@@ -74,14 +77,14 @@ public final class OutputMerge {
 
   private static final long SEEK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final int MAX_NODES = 32;
-  private static final int CHECKED = 1024;
   private static final long MIN_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(50);
   private static final long MAX_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
   private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(1);
 
   private final Taker taker;
   private final Checksum checksum = new Checksum();
-  private final long[] fingerprints = new long[CHECKED];
+  private final long[] fingerprints;
+  private final Limit compared;
   private final long[] heardNs = new long[MAX_NODES];
   private final boolean[] isHeard = new boolean[MAX_NODES];
   private final boolean[] hasReported = new boolean[MAX_NODES];
@@ -111,6 +114,12 @@ public final class OutputMerge {
 
   /** Creates a merge that starts after the given output, or at {@link #NOW}. */
   public OutputMerge(long number, long epoch, Taker taker) {
+    this(number, epoch, taker, Capacities.PRODUCTION);
+  }
+
+  public OutputMerge(long number, long epoch, Taker taker, Capacities capacities) {
+    compared = capacities.get(Capacity.COMPARED_OUTPUTS);
+    fingerprints = new long[compared.intValue()];
     this.number = number;
     this.epoch = epoch;
     this.taker = taker;
@@ -148,7 +157,7 @@ public final class OutputMerge {
     noteExisting(nodeId, next);
     number = next;
     epoch = output.epoch();
-    fingerprints[(int) next & (CHECKED - 1)] = output.fingerprint(checksum);
+    fingerprints[(int) next & (fingerprints.length - 1)] = output.fingerprint(checksum);
     onProgress(nowNs);
     taker.onOutput(output);
   }
@@ -176,9 +185,10 @@ public final class OutputMerge {
    */
   private void compare(OutputRecord output) {
     long back = number - output.number();
-    boolean isKnown = back < CHECKED && output.number() >= firstTaken;
+    boolean isKnown = output.number() >= firstTaken && !compared.isReachedBy(back);
     if (isKnown
-        && fingerprints[(int) output.number() & (CHECKED - 1)] != output.fingerprint(checksum)) {
+        && fingerprints[(int) output.number() & (fingerprints.length - 1)]
+            != output.fingerprint(checksum)) {
       String reason =
           "the nodes differ in output "
               + output.number()

@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.outputs;
 
-import io.hotpair.engine.kernel.state.OutputStreams;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.OutputRecord;
@@ -10,8 +11,6 @@ import io.hotpair.journal.record.OutputRecord;
  * Another thread may read the result once {@link #isDone} returns true.
  */
 final class OutputSearch {
-  /** A search reads this many outputs in one turn. Each needs a seek, which may reach the disk. */
-  static final int READS_PER_TURN = 32;
 
   private final OutputLog log;
   private final long number;
@@ -29,15 +28,19 @@ final class OutputSearch {
 
   /** Returns whether a backward search for a number may jump from this output to its mark. */
   static boolean mayJump(OutputRecord output, long number, OutputLog log) {
-    long markNumber =
-        (output.number() - 1) / OutputStreams.MARK_INTERVAL * OutputStreams.MARK_INTERVAL;
-    return output.mark() >= log.first() && markNumber >= number;
+    Limit interval = log.limit(Capacity.MARK_INTERVAL);
+    long markNumber = (output.number() - 1) / interval.value() * interval.value();
+    if (output.mark() < log.first() || markNumber < number) {
+      return false;
+    }
+    interval.onReached();
+    return true;
   }
 
   /** Takes one turn, and returns whether the search has ended. */
   boolean advance() {
     try (JournalCursor cursor = log.cursor(position)) {
-      for (int reads = 0; reads < READS_PER_TURN; reads++) {
+      for (int reads = 0; !log.limit(Capacity.SEARCH_READS_PER_TURN).isReachedBy(reads); reads++) {
         cursor.seek(position);
         if (position < log.first() || !cursor.next()) {
           return end(0);

@@ -1,5 +1,8 @@
 package io.hotpair.engine.kernel.outputs;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.outputs.Subscriber.State;
 import io.hotpair.engine.kernel.state.AnswerChannel;
@@ -36,16 +39,6 @@ public final class OutputSender {
    */
   private static final long STATUS_SHARE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-  /**
-   * The maximum number of outputs sent per duty cycle, for all subscribers together. The apply
-   * thread may also be the thread that sends heartbeats. Without a limit, a burst of outputs to a
-   * thousand subscribers could delay a heartbeat beyond the failure-detection timeout.
-   */
-  static final int MAX_PER_CYCLE = 4096;
-
-  /** Bounds the walk through the packs, which many returning subscribers take in one duty cycle. */
-  private static final int MAX_FROM_PACKS = 4096;
-
   /** What the sender needs to know about the answers that this node sends. */
   public interface Clients {
     /** The state of a node that sends no answers. */
@@ -73,7 +66,10 @@ public final class OutputSender {
   private final List<Subscriber> subscribers = new ArrayList<>();
   private final Long2ObjectHashMap<Subscriber> byId = new Long2ObjectHashMap<>();
   private final LongFunction<String> streamNames = this::streamNameOf;
-  private final SubscriberQueue queue = new SubscriberQueue();
+  private final SubscriberQueue queue;
+  private final Limit perCycle;
+  private final Limit fromPacks;
+  private final int packBytes;
   private final OutputPackReader reader = new OutputPackReader();
   private final AtomicLong said = new AtomicLong();
 
@@ -96,13 +92,18 @@ public final class OutputSender {
       AnswerChannel.Opener opener,
       LaggingFeeds late,
       LinkHolds holds,
-      int maxFollowers) {
+      int maxFollowers,
+      Capacities capacities) {
     this.maxFollowers = maxFollowers;
     this.holds = holds;
     this.streams = streams;
     this.log = log;
     this.opener = opener;
     this.late = late;
+    queue = new SubscriberQueue(capacities);
+    perCycle = capacities.get(Capacity.OUTPUTS_PER_CYCLE);
+    fromPacks = capacities.get(Capacity.OUTPUTS_FROM_PACKS);
+    packBytes = capacities.get(Capacity.OUTPUT_PACK_BYTES).intValue();
   }
 
   /** Sets the source of information about this node's answers. Call this before the first poll. */
@@ -189,7 +190,7 @@ public final class OutputSender {
       return;
     }
     if (isAnswering) {
-      queue.poll(MAX_PER_CYCLE);
+      queue.poll(perCycle);
     }
     if (nowNs - nextStatusNs >= 0) {
       nextStatusNs = nowNs + Math.max(STATUS_INTERVAL_NS, subscribers.size() * STATUS_SHARE_NS);
@@ -281,7 +282,7 @@ public final class OutputSender {
       nextStatusNs = nowNs;
     }
     AnswerChannel channel = opener.open(request.responseStreamId(), request.responseChannel());
-    Feed feed = new Feed(request, streamOf(request), channel);
+    Feed feed = new Feed(request, streamOf(request), channel, packBytes);
     Subscriber subscriber = new Subscriber(feed, queue.join(feed.streamId()), this::send, nowNs);
     subscriber.refusal =
         noRoom == null ? OutputStreams.whyMissing(streams, request.streamName()) : noRoom;
@@ -333,7 +334,9 @@ public final class OutputSender {
       return !subscriber.ahead.isDiverged(feed, streams);
     }
     long pack =
-        due > MAX_FROM_PACKS ? PackSlab.NONE : subscriber.packs.find(feed.next(), PackSlab.NONE);
+        fromPacks.isExceededBy(due)
+            ? PackSlab.NONE
+            : subscriber.packs.find(feed.next(), PackSlab.NONE);
     subscriber.pack = pack;
     return pack != PackSlab.NONE
         && (feed.epoch() == 0 || queue.slab.epochBefore(feed.next(), pack, reader) == feed.epoch());

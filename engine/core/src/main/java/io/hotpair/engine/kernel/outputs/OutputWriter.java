@@ -1,6 +1,9 @@
 package io.hotpair.engine.kernel.outputs;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.Invariants;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.record.OutputPackWriter;
@@ -10,11 +13,14 @@ import io.hotpair.journal.record.PackLayout;
 /** Appends outputs to a journal, in packs where possible. Not thread-safe. */
 final class OutputWriter {
   private final Journal journal;
-  private final OutputPackWriter pack = new OutputPackWriter(PackLayout.MAX_LENGTH);
+  private final OutputPackWriter pack;
+  private final Limit packBytes;
   private boolean isPacking;
 
-  OutputWriter(Journal journal) {
+  OutputWriter(Journal journal, Capacities capacities) {
     this.journal = journal;
+    packBytes = capacities.get(Capacity.OUTPUT_PACK_BYTES);
+    pack = new OutputPackWriter(PackLayout.MAX_LENGTH, packBytes.intValue());
   }
 
   /**
@@ -32,6 +38,7 @@ final class OutputWriter {
       flush();
       journal.append(output.encode(), 0, output.recordLength());
     } else if (!pack.add(output)) {
+      packBytes.onReached();
       flush();
       pack.add(output);
     }

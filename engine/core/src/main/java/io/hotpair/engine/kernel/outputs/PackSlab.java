@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.outputs;
 
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.journal.record.OutputPackReader;
 import io.hotpair.journal.record.PackLayout;
 import org.agrona.BitUtil;
@@ -18,9 +19,6 @@ final class PackSlab {
   /** The address of no pack. */
   static final long NONE = -1;
 
-  /** Holds the outputs of several session windows of orders, which can arrive in one burst. */
-  static final int CAPACITY = 2 << 20;
-
   // The header of a pack.
   private static final int PREVIOUS = 0;
   private static final int NEXT = 8;
@@ -33,8 +31,16 @@ final class PackSlab {
   /** Empty until a subscribed stream has an output. */
   private final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
 
+  private final Limit limit;
+  private final int capacity;
   private long oldest;
   private long end;
+
+  /** The size must be a power of two, and hold the longest pack or output. */
+  PackSlab(Limit size) {
+    limit = size;
+    capacity = size.intValue();
+  }
 
   /** Stores a stream's outputs as a pack, or one output as a record, and returns the address. */
   long add(
@@ -45,13 +51,13 @@ final class PackSlab {
       DirectBuffer pack,
       int length) {
     if (bytes.capacity() == 0) {
-      bytes.wrap(new byte[CAPACITY]);
+      bytes.wrap(new byte[capacity]);
     }
     int size = BitUtil.align(HEADER_LENGTH + length, Long.BYTES);
-    int rest = CAPACITY - indexOf(end);
+    int rest = capacity - indexOf(end);
     long address = size <= rest ? end : end + rest;
     end = address + size;
-    oldest = Math.max(oldest, end - CAPACITY);
+    oldest = Math.max(oldest, end - capacity);
     int index = indexOf(address);
     bytes.putLong(index + PREVIOUS, previous);
     bytes.putLong(index + NEXT, NONE);
@@ -66,13 +72,18 @@ final class PackSlab {
     return address;
   }
 
-  private static int indexOf(long address) {
-    return (int) address & (CAPACITY - 1);
+  private int indexOf(long address) {
+    return (int) address & (capacity - 1);
   }
 
   /** Returns whether a pack is still here. The other accessors need such a pack. */
   boolean has(long address) {
     return address >= oldest;
+  }
+
+  /** Notes that a subscriber needs a pack that is gone. */
+  void onMissed() {
+    limit.onReached();
   }
 
   void clear() {

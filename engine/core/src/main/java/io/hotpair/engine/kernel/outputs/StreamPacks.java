@@ -20,15 +20,16 @@ final class StreamPacks {
   int subscribers;
 
   private final PackSlab slab;
-  private final OutputPackWriter open = new OutputPackWriter(Feed.FIRST_PACK_LENGTH);
+  private final OutputPackWriter open;
   private long newest = PackSlab.NONE;
 
   // The last output of the open pack.
   private long number;
   private long epoch;
 
-  StreamPacks(PackSlab slab) {
+  StreamPacks(PackSlab slab, int packBytes) {
     this.slab = slab;
+    open = new OutputPackWriter(Feed.FIRST_PACK_LENGTH, packBytes);
   }
 
   /** Adds the stream's next output. */
@@ -80,6 +81,9 @@ final class StreamPacks {
     }
     while (slab.has(pack) && slab.firstNumber(pack) > wanted) {
       pack = slab.previous(pack);
+    }
+    if (pack != PackSlab.NONE && !slab.has(pack)) {
+      slab.onMissed();
     }
     return slab.has(pack) && slab.lastNumber(pack) >= wanted ? pack : PackSlab.NONE;
   }

@@ -1,5 +1,8 @@
 package io.hotpair.engine.kernel.outputs;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.outputs.Subscriber.State;
 import io.hotpair.engine.kernel.state.SendQueue;
 import io.hotpair.journal.record.OutputRecord;
@@ -13,13 +16,19 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class SubscriberQueue {
-  final PackSlab slab = new PackSlab();
+  final PackSlab slab;
+  private final int packBytes;
   private final SendQueue sending = new SendQueue();
   private final Long2ObjectHashMap<StreamPacks> byStream = new Long2ObjectHashMap<>();
 
+  SubscriberQueue(Capacities capacities) {
+    slab = new PackSlab(capacities.get(Capacity.PACK_SLAB_BYTES));
+    packBytes = capacities.get(Capacity.OUTPUT_PACK_BYTES).intValue();
+  }
+
   /** Returns a stream's packs for a new subscriber, which holds them until it is removed. */
   StreamPacks join(long streamId) {
-    StreamPacks packs = byStream.computeIfAbsent(streamId, id -> new StreamPacks(slab));
+    StreamPacks packs = byStream.computeIfAbsent(streamId, id -> new StreamPacks(slab, packBytes));
     packs.subscribers++;
     return packs;
   }
@@ -76,7 +85,9 @@ final class SubscriberQueue {
   }
 
   /** Lets the subscribers send, until they have sent about {@code limit} outputs. */
-  void poll(int limit) {
-    sending.poll(limit);
+  void poll(Limit limit) {
+    if (sending.poll(limit.intValue()) >= limit.value()) {
+      limit.onReached();
+    }
   }
 }

@@ -1,5 +1,8 @@
 package io.hotpair.engine.kernel.state;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.BitUtil;
@@ -30,8 +33,22 @@ public final class AnswerBuffers {
   }
 
   private final List<SizeClass> sizeClasses = new ArrayList<>();
+  private final Limit cacheBytes;
   private long freeBytes;
   private boolean hasOverflowed;
+
+  public AnswerBuffers() {
+    this(Capacities.PRODUCTION.get(Capacity.REPLY_CACHE_BYTES));
+  }
+
+  AnswerBuffers(Limit cacheBytes) {
+    this.cacheBytes = cacheBytes;
+  }
+
+  /** Returns how many bytes one cache may take from this pool. The pool keeps as many free. */
+  Limit cacheBytes() {
+    return cacheBytes;
+  }
 
   /**
    * Returns a buffer that fits an answer of the given length.
@@ -62,10 +79,10 @@ public final class AnswerBuffers {
 
   /**
    * Returns a buffer to the pool. The buffer is discarded if the pool would exceed {@link
-   * ReplyCache#MAX_BYTES}.
+   * #cacheBytes}.
    */
   public void release(UnsafeBuffer held) {
-    if (freeBytes + held.capacity() <= ReplyCache.MAX_BYTES) {
+    if (freeBytes + held.capacity() <= cacheBytes.value()) {
       freeBytes += held.capacity();
       sizeClass(held.capacity()).free.add(held);
     } else {
@@ -94,7 +111,7 @@ public final class AnswerBuffers {
     }
     int most = Math.min(MAX_GROWTH, MAX_GROWTH_BYTES / capacity);
     int count = Math.max(1, Math.min(sizeClass.made, most));
-    sizeClass.made = Math.min(sizeClass.made + count, ReplyCache.MAX_BYTES / capacity);
+    sizeClass.made = Math.min(sizeClass.made + count, cacheBytes.intValue() / capacity);
     freeBytes += (long) count * capacity;
     sizeClass.free.ensureCapacity(sizeClass.made);
     for (int i = 0; i < count; i++) {

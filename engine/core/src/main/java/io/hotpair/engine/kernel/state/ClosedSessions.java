@@ -1,5 +1,7 @@
 package io.hotpair.engine.kernel.state;
 
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.model.SessionIds;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
@@ -10,19 +12,24 @@ import org.agrona.collections.LongHashSet;
  * client must not reopen its session, because the session's operations would be applied again. A
  * message can be delayed by a slower network path or by a failover.
  *
- * <p>The set is part of the replicated state. It holds at most {@link #CAPACITY} sessions, which
- * covers several hours if a few sessions close per second. Not thread-safe.
+ * <p>The set is part of the replicated state. It holds at most {@link Capacity#CLOSED_SESSIONS}
+ * sessions. Not thread-safe.
  */
 public final class ClosedSessions {
-  /** The number of closed sessions that are remembered. */
-  public static final int CAPACITY = 1 << 15;
 
   private static final long NONE = 0;
   private static final int INITIAL_LENGTH = 64;
 
+  private final Limit capacity;
+  private final int mask;
   private final LongHashSet ids = new LongHashSet();
   private long[] inOrder = new long[INITIAL_LENGTH];
   private long count;
+
+  public ClosedSessions(Limit capacity) {
+    this.capacity = capacity;
+    mask = capacity.intValue() - 1;
+  }
 
   /**
    * Remembers a closed session. In-process sessions are ignored, because they send no datagrams and
@@ -35,6 +42,7 @@ public final class ClosedSessions {
         inOrder = Arrays.copyOf(inOrder, 2 * index);
       }
       if (inOrder[index] != NONE) {
+        capacity.onReached();
         ids.remove(inOrder[index]);
       }
       inOrder[index] = sessionId;
@@ -53,8 +61,8 @@ public final class ClosedSessions {
     }
   }
 
-  private static int index(long number) {
-    return (int) number & (CAPACITY - 1);
+  private int index(long number) {
+    return (int) number & mask;
   }
 
   /** Returns whether a session is known to be closed. */
@@ -64,7 +72,7 @@ public final class ClosedSessions {
 
   /** Visits all ids, in the order in which the sessions were closed. */
   public void forEach(LongConsumer visitor) {
-    for (long at = Math.max(0, count - CAPACITY); at < count; at++) {
+    for (long at = Math.max(0, count - capacity.value()); at < count; at++) {
       long sessionId = inOrder[index(at)];
       if (sessionId != NONE) {
         visitor.accept(sessionId);

@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.state;
 
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.journal.record.OutputRecord;
 import java.util.Arrays;
@@ -14,12 +15,6 @@ import org.jspecify.annotations.Nullable;
  * stream's first output. Used only on the apply thread.
  */
 public final class OutputStreams implements Outputs {
-  /**
-   * The distance between a stream's marks. A mark is an output whose number is a multiple of this
-   * value. Each output points to the previous mark, which speeds up the backward search for an old
-   * output.
-   */
-  public static final int MARK_INTERVAL = 1024;
 
   /** The maximum length in bytes of a record in the output log. */
   public static final int MAX_RECORD_LENGTH = OutputRecord.PAYLOAD_OFFSET + MAX_LENGTH;
@@ -40,6 +35,7 @@ public final class OutputStreams implements Outputs {
   private final AnswerOutput output;
   private final OutputDigest digest;
   private final HostFailure failure;
+  private final long markMask;
   private final LongTable owners = new LongTable(COLUMNS);
 
   /** The rows of the declared public streams, which have most outputs. */
@@ -55,7 +51,13 @@ public final class OutputStreams implements Outputs {
   private long madeBy;
   private long timestampNs;
 
-  OutputStreams(AnswerOutput output, OutputDigest digest, HostFailure failure, String... names) {
+  OutputStreams(
+      AnswerOutput output,
+      OutputDigest digest,
+      HostFailure failure,
+      Limit markInterval,
+      String... names) {
+    markMask = markInterval.value() - 1;
     this.failure = failure;
     this.output = output;
     this.digest = digest;
@@ -148,7 +150,7 @@ public final class OutputStreams implements Outputs {
         .payload(bytes, 0, length);
     row[EPOCH] = epoch;
     row[POSITION] = position;
-    row[MARK] = row[NUMBER] % MARK_INTERVAL == 0 ? position : row[MARK];
+    row[MARK] = (row[NUMBER] & markMask) == 0 ? position : row[MARK];
     store(streamId, row);
     assert row[NUMBER] <= position : "a stream has no more outputs than the log";
     digest.add(record);

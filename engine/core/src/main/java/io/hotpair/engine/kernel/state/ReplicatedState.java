@@ -1,5 +1,7 @@
 package io.hotpair.engine.kernel.state;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.Generations;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.model.RulesFeature;
@@ -35,7 +37,8 @@ public final class ReplicatedState implements ServiceContext {
   private final Long2ObjectHashMap<Session> sessions = new Long2ObjectHashMap<>();
   private final TimerTable timers = new TimerTable();
   private final OutputDigest digest = new OutputDigest();
-  private final ClosedSessions closed = new ClosedSessions();
+  private final ClosedSessions closed;
+  private final Capacities capacities;
   private final HostFailure hostFailure = new HostFailure();
   private final SessionNames names;
   private final ServiceSessions senders;
@@ -57,17 +60,21 @@ public final class ReplicatedState implements ServiceContext {
    *     and the same on all nodes.
    */
   public ReplicatedState(ReplicatedService service, AnswerOutput output, int window) {
-    this(service, output, window, ReplyBudget.MAX_BYTES);
+    this(service, output, window, Capacities.PRODUCTION);
   }
 
-  ReplicatedState(ReplicatedService service, AnswerOutput output, int window, long replyBytes) {
+  /** The capacities must be the same on all nodes, too. */
+  public ReplicatedState(
+      ReplicatedService service, AnswerOutput output, int window, Capacities capacities) {
+    this.capacities = capacities;
+    closed = new ClosedSessions(capacities.get(Capacity.CLOSED_SESSIONS));
     this.service = service;
     calls = new ServiceCalls(service, hostFailure);
     this.output = output;
     this.window = window;
     names = new SessionNames(output);
     senders = new ServiceSessions(sessions, calls, output);
-    replies = new ReplyBudget(sessions.values(), names, replyBytes);
+    replies = new ReplyBudget(sessions.values(), names, capacities);
     service.onStart(this);
     if (outputs != null) {
       outputs.buffer().keepAsTemplate();
@@ -441,7 +448,8 @@ public final class ReplicatedState implements ServiceContext {
    * produce equal bytes, provided that the service writes its own state deterministically.
    */
   public void writeSnapshot(SnapshotOutput out) {
-    new StateSnapshotWriter(out).write(sessions, names, timers, digest, closed, outputs, rules);
+    new StateSnapshotWriter(out, capacities.get(Capacity.SNAPSHOT_IDS_PER_FRAME))
+        .write(sessions, names, timers, digest, closed, outputs, rules);
     service.writeSnapshot(out);
   }
 
@@ -527,7 +535,9 @@ public final class ReplicatedState implements ServiceContext {
     if (outputs != null) {
       throw new IllegalStateException("a service may declare its outputs only once, in onStart");
     }
-    outputs = new OutputStreams(output, digest, hostFailure, streams);
+    outputs =
+        new OutputStreams(
+            output, digest, hostFailure, capacities.get(Capacity.MARK_INTERVAL), streams);
     updateOutputsEnabled();
     return outputs;
   }

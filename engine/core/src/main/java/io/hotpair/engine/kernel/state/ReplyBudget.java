@@ -1,5 +1,8 @@
 package io.hotpair.engine.kernel.state;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.service.ReplicatedService;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,15 +19,14 @@ import org.agrona.DirectBuffer;
  * Changing them needs a new rules version. Used only on the apply thread.
  */
 final class ReplyBudget {
-  static final long MAX_BYTES = 256 << 20;
 
   /** An eviction frees this fraction of the budget, so that few operations search the caches. */
   private static final int EVICTION_DIVISOR = 256;
 
   private final Iterable<Session> sessions;
   private final SessionNames names;
-  private final long maxBytes;
-  private final AnswerBuffers buffers = new AnswerBuffers();
+  private final Limit total;
+  private final AnswerBuffers buffers;
 
   /** All caches in no particular order, or none if they must be counted again. */
   private final List<ReplyCache> caches = new ArrayList<>();
@@ -32,10 +34,11 @@ final class ReplyBudget {
   private long bytes;
   private boolean isEnforced;
 
-  ReplyBudget(Iterable<Session> sessions, SessionNames names, long maxBytes) {
+  ReplyBudget(Iterable<Session> sessions, SessionNames names, Capacities capacities) {
     this.sessions = sessions;
     this.names = names;
-    this.maxBytes = maxBytes;
+    total = capacities.get(Capacity.REPLY_BUDGET_BYTES);
+    buffers = new AnswerBuffers(capacities.get(Capacity.REPLY_CACHE_BYTES));
   }
 
   /** Sets whether the bound applies, and evicts what earlier rules have cached beyond it. */
@@ -66,13 +69,14 @@ final class ReplyBudget {
     if (caches.isEmpty()) {
       count();
     }
-    if (bytes + needed <= maxBytes) {
+    if (!total.isExceededBy(bytes + needed)) {
       return;
     }
-    long target = maxBytes - maxBytes / EVICTION_DIVISOR - needed;
+    long maxBytes = total.value();
+    long target = Math.max(maxBytes / 2, maxBytes - maxBytes / EVICTION_DIVISOR - needed);
     long share = maxBytes / 2 / caches.size();
     while (bytes > target) {
-      // The target exceeds the sum of the shares, so there is such a cache.
+      // The target is at least the sum of the shares, so there is such a cache.
       ReplyCache cache = leastRecentlyUsedAbove(share);
       bytes -= cache.size();
       cache.trimTo(Math.max(share, target - bytes), buffers);

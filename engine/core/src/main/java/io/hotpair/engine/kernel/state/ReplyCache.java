@@ -25,12 +25,6 @@ public final class ReplyCache {
   /** The text that a client receives instead of an evicted answer. */
   public static final String EVICTED = "the answer is no longer kept: later ones took its room";
 
-  /**
-   * The maximum total size of a session's cached answers, in bytes. The latest answer is kept even
-   * if it exceeds this limit.
-   */
-  static final int MAX_BYTES = 16 << 20;
-
   /** What an entry adds to {@link #size} besides its answer. Empty answers take memory too. */
   static final int ENTRY_BYTES = 64;
 
@@ -168,7 +162,7 @@ public final class ReplyCache {
     page.clientSequences[slot] = clientSequence;
     newest = clientSequence;
     oldest = Math.max(oldest, clientSequence - window + 1);
-    while (bytes > MAX_BYTES && oldest < newest) {
+    while (oldest < newest && buffers.cacheBytes().isExceededBy(bytes)) {
       evictOldest(buffers);
     }
   }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.state;
 
 import io.hotpair.engine.kernel.model.Generations;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.sbe.ClosedSessionsEncoder;
@@ -37,9 +38,8 @@ final class StateSnapshotWriter {
    */
   static final char LINK_EPOCH = '@';
 
-  private static final int IDS_PER_FRAME = 4096;
-
   private final SnapshotOutput output;
+  private final Limit idsPerFrame;
   private final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
   private final MessageHeaderEncoder header = new MessageHeaderEncoder();
   private final SessionStateEncoder sessionState = new SessionStateEncoder();
@@ -59,7 +59,8 @@ final class StateSnapshotWriter {
   private boolean hasWindows;
   private int lastWindow;
 
-  StateSnapshotWriter(SnapshotOutput output) {
+  StateSnapshotWriter(SnapshotOutput output, Limit idsPerFrame) {
+    this.idsPerFrame = idsPerFrame;
     this.output = output;
   }
 
@@ -196,8 +197,8 @@ final class StateSnapshotWriter {
   private void closedSessions(ClosedSessions closed) {
     LongArrayList ids = new LongArrayList();
     closed.forEach(ids::addLong);
-    for (int from = 0; from < ids.size(); from += IDS_PER_FRAME) {
-      int end = Math.min(ids.size(), from + IDS_PER_FRAME);
+    for (int from = 0; from < ids.size(); from += idsPerFrame.intValue()) {
+      int end = from + (int) idsPerFrame.cap(ids.size() - from);
       ClosedSessionsEncoder.SessionsEncoder rows =
           closedSessions.wrapAndApplyHeader(frame, 0, header).sessionsCount(end - from);
       for (int i = from; i < end; i++) {
@@ -209,8 +210,8 @@ final class StateSnapshotWriter {
 
   private void outputStreams(OutputStreams streams) {
     long[] ids = streams.idsSorted();
-    for (int from = 0; from < ids.length; from += IDS_PER_FRAME) {
-      int end = Math.min(ids.length, from + IDS_PER_FRAME);
+    for (int from = 0; from < ids.length; from += idsPerFrame.intValue()) {
+      int end = from + (int) idsPerFrame.cap(ids.length - from);
       OutputStreamsEncoder.StreamsEncoder rows =
           outputStreams.wrapAndApplyHeader(frame, 0, header).streamsCount(end - from);
       for (int i = from; i < end; i++) {

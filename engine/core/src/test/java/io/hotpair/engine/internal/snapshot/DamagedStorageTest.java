@@ -18,6 +18,7 @@ import io.hotpair.engine.internal.storage.OutputLimits;
 import io.hotpair.engine.internal.storage.StoragePlan;
 import io.hotpair.engine.internal.storage.StoragePort;
 import io.hotpair.engine.internal.storage.StorageRepair;
+import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.node.Silent;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.directory.SetAside;
@@ -66,7 +67,8 @@ class DamagedStorageTest {
             new OutputLimits(1 << 30, 1 << 30),
             () -> PublishingNode.Publisher.NAME,
             new CheckedServiceFactory(PublishingNode.Publisher::new),
-            new AdapterLog((event, values) -> events.add(event), new Notices()));
+            new AdapterLog((event, values) -> events.add(event), new Notices()),
+            Capacities.PRODUCTION);
     return new StorageRepair(plan, Silent.except(StoragePort.class, this::onPortCall));
   }
 

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
@@ -13,7 +14,7 @@ public final class EarlierRelease {
   /** Replaces a stopped node's skip table with a snapshot of the given record. */
   public static void storeSkipsAsSnapshot(
       Journal journal, Path directory, ReplicatedService service, long sequence) {
-    ShadowState shadow = new ShadowState(service, 4096);
+    ShadowState shadow = new ShadowState(service, 4096, Capacities.PRODUCTION);
     shadow.replay(journal, sequence);
     shadow.state().onRules(new RuleVersions(6, service.rulesVersion()));
     new SnapshotStore(directory).write(shadow.header("hotpair"), shadow.state(), Pacer.none());

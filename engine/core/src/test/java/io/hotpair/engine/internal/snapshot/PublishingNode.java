@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.outputs.OutputRecords;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.replay.JournalMaker;
@@ -84,7 +85,7 @@ final class PublishingNode implements AutoCloseable {
 
   /** Stores the snapshot after a record, and returns its file. */
   Path snapshot(long sequence) {
-    try (ShadowState state = new ShadowState(new Publisher(), WINDOW)) {
+    try (ShadowState state = new ShadowState(new Publisher(), WINDOW, Capacities.PRODUCTION)) {
       state.replay(journal(), sequence);
       store.write(state.header(CLUSTER), state.state(), Pacer.none());
     }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -13,7 +15,14 @@ import org.junit.jupiter.api.Test;
 /** Tests an outbox with a window of four, whose answers arrive out of order. */
 class EarlyAnswersTest implements Outbox.Sender, SessionListener {
   private final Outbox outbox =
-      new Outbox(4, Long.MAX_VALUE, new SendLimit(), Long.MAX_VALUE, this, this);
+      new Outbox(
+          4,
+          Long.MAX_VALUE,
+          new SendLimit(),
+          Long.MAX_VALUE,
+          Capacities.PRODUCTION.get(Capacity.RESENT_PER_POLL),
+          this,
+          this);
   private final UnsafeBuffer bytes = new UnsafeBuffer(new byte[Long.BYTES]);
   private final List<String> answers = new ArrayList<>();
 

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -26,7 +28,14 @@ class OutboxTest implements Outbox.Sender, SessionListener {
   private static final long REACH = 1_000_000;
 
   private final Outbox outbox =
-      new Outbox(WINDOW, REACH, new SendLimit(), SEND_AGAIN_NS, this, this);
+      new Outbox(
+          WINDOW,
+          REACH,
+          new SendLimit(),
+          SEND_AGAIN_NS,
+          Capacities.PRODUCTION.get(Capacity.RESENT_PER_POLL),
+          this,
+          this);
   private final UnsafeBuffer bytes = new UnsafeBuffer(new byte[Long.BYTES]);
   private final Queue<Long> answers = new ArrayDeque<>();
   private final Set<DirectBuffer> seenBuffers = Collections.newSetFromMap(new IdentityHashMap<>());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.Silent;
@@ -62,7 +63,8 @@ class CopiedOutputsTest {
                 Journal.class,
                 copies,
                 (method, arguments) -> beforeCopiesCall.accept(method, arguments)),
-            snapshot);
+            snapshot,
+            Capacities.PRODUCTION);
   }
 
   @AfterEach

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.AnswerOutput;
@@ -15,6 +17,7 @@ import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.record.OutputPackReader;
 import io.hotpair.journal.record.OutputRecord;
+import io.hotpair.journal.record.PackLayout;
 import io.hotpair.journal.record.RecordCheck;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.testing.EmptySnapshots;
@@ -104,7 +107,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
 
   private Feed follow(long streamId, long number, long epoch) {
     FollowRequest request = new FollowRequest(1, 1, 1, streamId, "", number, epoch, 1, "");
-    Feed feed = new Feed(request, streamId, this);
+    Feed feed = new Feed(request, streamId, this, PackLayout.MAX_LENGTH);
     late.take(
         new LaggingFeed(
             feed,
@@ -139,7 +142,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
   }
 
   private LinkHold newHold() {
-    return new LinkHold("link", streams.names().get(0), 0);
+    return new LinkHold("link", streams.names().get(0), 0, Capacities.PRODUCTION);
   }
 
   @Test
@@ -176,7 +179,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
   void shouldSendAllFromTheFirstOn() {
     Feed feed = follow(STREAM, 0, 0);
     assertSent(1, feed.next() - 1);
-    assertTrue(streams.lastNumber(STREAM) - feed.next() < LaggingFeed.NEAR_END);
+    assertTrue(streams.lastNumber(STREAM) - feed.next() < Capacity.LAGGING_NEAR_END.production());
   }
 
   @Test
@@ -395,7 +398,14 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
   }
 
   private OutputSender newSender() {
-    return new OutputSender(streams, log, (streamId, channel) -> this, late, LinkHolds.NONE, 1024);
+    return new OutputSender(
+        streams,
+        log,
+        (streamId, channel) -> this,
+        late,
+        LinkHolds.NONE,
+        1024,
+        Capacities.PRODUCTION);
   }
 
   /** A subscriber reports its position, the watchdog its epoch (0 for silence), and time passes. */

@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.outputs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.OutputStreams;
@@ -27,7 +28,7 @@ class LinkHoldsTest {
   private final ReplicatedState state =
       new ReplicatedState(new TwoStreams(), AnswerOutput.NONE, 16);
   private final OutputStreams streams = state.outputStreams();
-  private final LinkHold hold = new LinkHold(RISK, "executions", 0);
+  private final LinkHold hold = new LinkHold(RISK, "executions", 0, Capacities.PRODUCTION);
   private int rules = ReplicatedState.RULES;
   private long nowNs;
   private long targetSequence;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.AnswerChannel;
@@ -100,7 +102,15 @@ class OutputDeliveryTest implements OutputMerge.Taker {
                   .minFreeBytes(0));
       state = new ReplicatedState(this, this, 8);
       OutputLog log = new OutputLog(journal, 0, Assertions::fail);
-      sender = new OutputSender(state.outputStreams(), log, (s, c) -> own, late, LinkHolds.NONE, 8);
+      sender =
+          new OutputSender(
+              state.outputStreams(),
+              log,
+              (s, c) -> own,
+              late,
+              LinkHolds.NONE,
+              8,
+              Capacities.PRODUCTION);
       sender.clients(this);
       state.onRules(new RuleVersions(ReplicatedState.RULES, 1));
     }
@@ -232,7 +242,7 @@ class OutputDeliveryTest implements OutputMerge.Taker {
       first.publish(3, length);
       first.poll();
     }
-    first.publish(2 * PackSlab.CAPACITY / 256, 256);
+    first.publish(2 * (int) Capacity.PACK_SLAB_BYTES.production() / 256, 256);
     for (int i = 0; i < 200; i++) {
       first.own.isFull = i % 3 == 0;
       first.poll();

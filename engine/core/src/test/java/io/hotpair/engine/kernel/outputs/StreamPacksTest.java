@@ -3,9 +3,12 @@ package io.hotpair.engine.kernel.outputs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.journal.record.OutputPackReader;
 import io.hotpair.journal.record.OutputRecord;
+import io.hotpair.journal.record.PackLayout;
 import io.hotpair.journal.record.RecordCheck;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,8 +17,8 @@ import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
 class StreamPacksTest {
-  private final PackSlab slab = new PackSlab();
-  private final StreamPacks packs = new StreamPacks(slab);
+  private final PackSlab slab = new PackSlab(Capacities.PRODUCTION.get(Capacity.PACK_SLAB_BYTES));
+  private final StreamPacks packs = new StreamPacks(slab, PackLayout.MAX_LENGTH);
   private long position;
 
   private OutputRecord output(long stream, long number, int length) {
@@ -70,8 +73,8 @@ class StreamPacksTest {
   void shouldGiveTheOldestPacksOfAnyStreamUpForNewOnes() {
     packs.add(output(-1, 1, 8));
     long quiet = packs.find(1, PackSlab.NONE);
-    StreamPacks busy = new StreamPacks(slab);
-    int count = 3 * PackSlab.CAPACITY / 500;
+    StreamPacks busy = new StreamPacks(slab, PackLayout.MAX_LENGTH);
+    int count = 3 * (int) Capacity.PACK_SLAB_BYTES.production() / 500;
     for (int number = 1; number <= count; number++) {
       busy.add(output(7, number, 500));
     }
@@ -109,7 +112,9 @@ class StreamPacksTest {
           @Override
           public void close() {}
         };
-    Feed slow = new Feed(new FollowRequest(1, 0, 1, -1, "", 0, 0, 1, ""), -1, channel);
+    Feed slow =
+        new Feed(
+            new FollowRequest(1, 0, 1, -1, "", 0, 0, 1, ""), -1, channel, PackLayout.MAX_LENGTH);
 
     while (slow.next() <= 20) {
       assertTrue(slow.send(slab, packs.find(slow.next(), PackSlab.NONE), reader));

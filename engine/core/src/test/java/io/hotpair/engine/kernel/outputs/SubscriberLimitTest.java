@@ -3,6 +3,8 @@ package io.hotpair.engine.kernel.outputs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.AnswerOutput;
@@ -64,7 +66,8 @@ class SubscriberLimitTest implements AnswerOutput, AnswerChannel, EmptySnapshots
             (streamId, channel) -> this,
             late,
             LinkHolds.NONE,
-            MOST);
+            MOST,
+            Capacities.PRODUCTION);
   }
 
   @AfterEach
@@ -185,9 +188,10 @@ class SubscriberLimitTest implements AnswerOutput, AnswerChannel, EmptySnapshots
     sent = 0;
 
     sender.poll(0, true, null);
-    assertTrue(sent > 0 && sent < OutputSender.MAX_PER_CYCLE + burst, sent + " in one turn");
+    assertTrue(
+        sent > 0 && sent < Capacity.OUTPUTS_PER_CYCLE.production() + burst, sent + " in one turn");
 
-    for (int turn = 1; turn < MOST * burst / OutputSender.MAX_PER_CYCLE; turn++) {
+    for (int turn = 1; turn < MOST * burst / Capacity.OUTPUTS_PER_CYCLE.production(); turn++) {
       sender.poll(0, true, null);
     }
     assertEquals(MOST * burst, sent);

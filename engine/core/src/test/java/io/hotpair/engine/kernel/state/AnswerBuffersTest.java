@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacity;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Random;
@@ -31,7 +32,7 @@ final class AnswerBuffersTest {
   void shouldPoolANewSizeAfterAnotherSizeHasFilledThePool() {
     AnswerBuffers buffers = new AnswerBuffers();
     UnsafeBuffer small = buffers.exchange(null, 1);
-    buffers.release(buffers.exchange(null, ReplyCache.MAX_BYTES));
+    buffers.release(buffers.exchange(null, (int) Capacity.REPLY_CACHE_BYTES.production()));
     buffers.release(small);
 
     UnsafeBuffer next = buffers.exchange(null, 1);

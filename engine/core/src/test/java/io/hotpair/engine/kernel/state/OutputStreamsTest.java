@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
@@ -102,7 +103,7 @@ class OutputStreamsTest {
   @Test
   void shouldProduceTheSameBytesAfterASnapshot() {
     Node node = node();
-    for (int i = 0; i < 3 * OutputStreams.MARK_INTERVAL; i++) {
+    for (int i = 0; i < 3 * Capacity.MARK_INTERVAL.production(); i++) {
       node.publisher.toStream(TRADES, i);
     }
     node.publisher.toOwner(OWNER, 1);

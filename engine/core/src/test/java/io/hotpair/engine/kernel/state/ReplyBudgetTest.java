@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.sbe.MessageHeaderDecoder;
 import io.hotpair.engine.kernel.state.sbe.ReplyStateDecoder;
@@ -25,7 +27,11 @@ class ReplyBudgetTest {
   private long sequence;
 
   private static ReplicatedState newState() {
-    return new ReplicatedState(new AlarmService(), AnswerOutput.NONE, 512, BUDGET);
+    return new ReplicatedState(
+        new AlarmService(),
+        AnswerOutput.NONE,
+        512,
+        Capacities.PRODUCTION.with(Capacity.REPLY_BUDGET_BYTES, BUDGET));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacity;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ReplyCacheTest {
   private static final int WINDOW = 1024;
-  private final UnsafeBuffer answer = new UnsafeBuffer(new byte[ReplyCache.MAX_BYTES / 16]);
+  private final UnsafeBuffer answer =
+      new UnsafeBuffer(new byte[(int) Capacity.REPLY_CACHE_BYTES.production() / 16]);
   private final AnswerBuffers buffers = new AnswerBuffers();
   private final ReplyCache cache = new ReplyCache(WINDOW);
 

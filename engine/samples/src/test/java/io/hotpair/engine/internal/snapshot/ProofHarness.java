@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.flow.FlowKind;
+import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
@@ -96,7 +97,7 @@ abstract class ProofHarness implements SnapshotEvents, JournalSource {
 
   void launch(Mistake build, Supplier<Counter> services) {
     mistake = build;
-    live = new ShadowState(new Counter(), SnapshotFixture.WINDOW);
+    live = new ShadowState(new Counter(), SnapshotFixture.WINDOW, Capacities.PRODUCTION);
     Supplier<ReplicatedService> tracked =
         () -> {
           Counter service = services.get();
@@ -144,7 +145,8 @@ abstract class ProofHarness implements SnapshotEvents, JournalSource {
   void storeUnproven(Mistake build) {
     mistake = build;
     node.append(RECORDS);
-    ShadowState state = new ShadowState(new Counter(), SnapshotFixture.WINDOW);
+    ShadowState state =
+        new ShadowState(new Counter(), SnapshotFixture.WINDOW, Capacities.PRODUCTION);
     state.replay(journal(), committed());
     node.store.write(state.header("test"), state.state(), Pacer.none());
   }

@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.snapshot;
 import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kv.KeyValueService;
 import io.hotpair.engine.orderbook.OrderBookService;
@@ -69,7 +70,7 @@ final class SnapshotFixture implements AutoCloseable, JournalSource {
   static Snapshotter.Taken take(Snapshotter snapshotter, long sequence) {
     List<Snapshotter.Taken> taken = new ArrayList<>();
     snapshotter.aimAt(sequence, snapshotter.source.digest(sequence));
-    snapshotter.follow(Long.MAX_VALUE, snapshotter.guarded, taken::add);
+    snapshotter.follow(snapshotter.guarded, taken::add);
     return taken.get(0);
   }
 
@@ -93,7 +94,7 @@ final class SnapshotFixture implements AutoCloseable, JournalSource {
    * start.
    */
   ShadowState replay(SnapshotFile base, long toSequence) {
-    ShadowState state = new ShadowState(services().get(), WINDOW);
+    ShadowState state = new ShadowState(services().get(), WINDOW, Capacities.PRODUCTION);
     if (base != null) {
       state.restore(base, Pacer.none());
     }

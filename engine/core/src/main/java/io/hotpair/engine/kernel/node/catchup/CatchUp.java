@@ -1,6 +1,8 @@
 package io.hotpair.engine.kernel.node.catchup;
 
 import io.hotpair.engine.kernel.model.AdoptedView;
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.SkipRow;
 import io.hotpair.engine.kernel.node.pipeline.CycleBudget;
@@ -28,7 +30,8 @@ public final class CatchUp {
   private final CatchUpOutput output;
   private final BooleanSupplier isTurnOver;
   private final NanoClock clock;
-  private final CatchUpHolds holds = new CatchUpHolds();
+  private final Capacities capacities;
+  private final CatchUpHolds holds;
   private final CatchUpServer records;
   private final SnapshotServer snapshots;
   private final SnapshotReceiver receiver;
@@ -53,15 +56,20 @@ public final class CatchUp {
       AdoptedView protocol,
       CatchUpOutput output,
       CycleBudget budget,
-      Consumer<String> onUnreadable) {
+      Consumer<String> onUnreadable,
+      Capacities capacities) {
+    this.capacities = capacities;
+    holds = new CatchUpHolds(capacities.get(Capacity.CATCH_UP_HOLD_NS));
     this.journal = journal;
     this.protocol = protocol;
     this.output = output;
     isTurnOver = budget::isOver;
     clock = budget.clock();
-    records = new CatchUpServer(journal, protocol, output, isTurnOver, error -> true, onUnreadable);
-    snapshots = new SnapshotServer(records, holds, protocol, transfers, output);
-    receiver = new SnapshotReceiver(transfers, protocol, output);
+    records =
+        new CatchUpServer(
+            journal, protocol, output, isTurnOver, error -> true, onUnreadable, capacities);
+    snapshots = new SnapshotServer(records, holds, protocol, transfers, output, capacities);
+    receiver = new SnapshotReceiver(transfers, protocol, output, capacities);
   }
 
   /**
@@ -77,7 +85,13 @@ public final class CatchUp {
     // A snapshot replaces a record, but nothing replaces an output. So other errors are retried.
     outputs =
         new CatchUpServer(
-            ofLog, protocol, output, isTurnOver, JournalException::isCorruption, onUnreadable);
+            ofLog,
+            protocol,
+            output,
+            isTurnOver,
+            JournalException::isCorruption,
+            onUnreadable,
+            capacities);
   }
 
   /** Sends the data that standbys have requested, as far as flow control allows. */

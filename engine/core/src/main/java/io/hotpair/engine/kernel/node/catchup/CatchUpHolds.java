@@ -1,7 +1,7 @@
 package io.hotpair.engine.kernel.node.catchup;
 
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.model.NodeIds;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Tracks the records that the primary must not prune because joining replicas still need them. Each
@@ -12,13 +12,9 @@ import java.util.concurrent.TimeUnit;
  * heartbeats stop. Used on the sequencing thread.
  */
 final class CatchUpHolds {
-  /**
-   * How long the primary keeps records for a silent replica. The time is long enough for the
-   * replica to restart and resume its transfer.
-   */
-  static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
   private final Hold[] holds = new Hold[NodeIds.MAX];
+  private final Limit timeoutNs;
   private int active;
 
   private static final class Hold {
@@ -27,6 +23,10 @@ final class CatchUpHolds {
     private long requestedTo;
     private long heardAtNs;
     private boolean isHeard;
+  }
+
+  CatchUpHolds(Limit timeoutNs) {
+    this.timeoutNs = timeoutNs;
   }
 
   /**
@@ -104,7 +104,7 @@ final class CatchUpHolds {
         hold.isHeard = false;
         hold.heardAtNs = nowNs;
       }
-      if (isPrimary && nowNs - hold.heardAtNs <= TIMEOUT_NS) {
+      if (isPrimary && !timeoutNs.isExceededBy(nowNs - hold.heardAtNs)) {
         least = Math.min(least, hold.from);
       } else {
         release(nodeId);

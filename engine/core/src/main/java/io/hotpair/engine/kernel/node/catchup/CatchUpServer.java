@@ -1,6 +1,9 @@
 package io.hotpair.engine.kernel.node.catchup;
 
 import io.hotpair.engine.kernel.model.AdoptedView;
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.model.NodeIds;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.node.ports.CatchUpOutput;
@@ -10,7 +13,6 @@ import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.BatchWriter;
 import io.hotpair.journal.record.RecordFields;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -22,15 +24,6 @@ import org.agrona.DirectBuffer;
  * that the live stream is not delayed. Used on the sequencing thread.
  */
 final class CatchUpServer {
-  /** The maximum number of frames sent to a replica per duty cycle. */
-  private static final int LIMIT = 512;
-
-  /**
-   * How long an idle journal cursor stays open for a standby's next request. Reopening the cursor
-   * each time would be costly: opening stalls the primary for milliseconds, and a standby that is
-   * short of CPU sends several requests per second.
-   */
-  private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(10);
 
   private final Journal journal;
   private final AdoptedView protocol;
@@ -39,6 +32,9 @@ final class CatchUpServer {
   private final Follower[] followers = new Follower[NodeIds.MAX];
   private final Predicate<JournalException> isUnreadable;
   private final Consumer<String> onUnreadable;
+  private final Limit framesPerCycle;
+  private final Limit idleNs;
+  private final int batchBytes;
   private int active;
 
   /**
@@ -56,7 +52,7 @@ final class CatchUpServer {
     private final int nodeId;
 
     /** The operations before {@link #next} that are not sent yet. */
-    private final BatchWriter batch = new BatchWriter();
+    private final BatchWriter batch;
 
     private boolean acceptsBatches;
     private long incarnation;
@@ -66,7 +62,8 @@ final class CatchUpServer {
     private boolean isRecordWaiting;
     private long servedAtNs;
 
-    Follower(int nodeId) {
+    Follower(int nodeId, int batchBytes) {
+      batch = new BatchWriter(batchBytes);
       this.nodeId = nodeId;
     }
 
@@ -90,7 +87,11 @@ final class CatchUpServer {
       CatchUpOutput output,
       BooleanSupplier isTurnOver,
       Predicate<JournalException> isUnreadable,
-      Consumer<String> onUnreadable) {
+      Consumer<String> onUnreadable,
+      Capacities capacities) {
+    framesPerCycle = capacities.get(Capacity.CATCH_UP_FRAMES_PER_CYCLE);
+    idleNs = capacities.get(Capacity.CATCH_UP_IDLE_NS);
+    batchBytes = capacities.get(Capacity.BATCH_BYTES).intValue();
     this.isUnreadable = isUnreadable;
     this.onUnreadable = onUnreadable;
     this.journal = journal;
@@ -114,7 +115,7 @@ final class CatchUpServer {
     }
     Follower follower = followers[followerId];
     if (follower == null) {
-      follower = new Follower(followerId);
+      follower = new Follower(followerId, batchBytes);
       followers[followerId] = follower;
     }
     boolean isContinued =
@@ -192,7 +193,7 @@ final class CatchUpServer {
     int count = send(follower);
     if (count > 0) {
       follower.servedAtNs = nowNs;
-    } else if (nowNs - follower.servedAtNs > IDLE_NS) {
+    } else if (idleNs.isExceededBy(nowNs - follower.servedAtNs)) {
       close(follower);
     }
     return count;
@@ -200,7 +201,9 @@ final class CatchUpServer {
 
   private int send(Follower follower) {
     int count = 0;
-    while (count < LIMIT && (count == 0 || !isTurnOver.getAsBoolean()) && sendFrame(follower)) {
+    while (!framesPerCycle.isReachedBy(count)
+        && (count == 0 || !isTurnOver.getAsBoolean())
+        && sendFrame(follower)) {
       count++;
     }
     return count;

@@ -1,6 +1,9 @@
 package io.hotpair.engine.kernel.node.catchup;
 
 import io.hotpair.engine.kernel.model.AdoptedView;
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.node.ports.CatchUpOutput;
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
@@ -17,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * thread.
  */
 final class SnapshotReceiver {
-  private static final long LEAST_WINDOW = 256 << 10;
-  private static final long LEAST_OUTPUTS = 1024;
   private static final long FIRST_OUTPUT_INTERVAL_NS = 100_000_000;
 
   /** The length of a typical output on the catch-up stream, with a margin. */
@@ -27,6 +28,8 @@ final class SnapshotReceiver {
   private final SnapshotTransfers transfers;
   private final AdoptedView protocol;
   private final CatchUpOutput output;
+  private final Limit leastBytes;
+  private final Limit leastOutputs;
 
   /** Null unless a snapshot is being fetched. */
   private TransferWindow window;
@@ -39,10 +42,16 @@ final class SnapshotReceiver {
 
   private long askedForFirstNs;
 
-  SnapshotReceiver(SnapshotTransfers transfers, AdoptedView protocol, CatchUpOutput output) {
+  SnapshotReceiver(
+      SnapshotTransfers transfers,
+      AdoptedView protocol,
+      CatchUpOutput output,
+      Capacities capacities) {
     this.transfers = transfers;
     this.protocol = protocol;
     this.output = output;
+    leastBytes = capacities.get(Capacity.SNAPSHOT_WINDOW_BYTES);
+    leastOutputs = capacities.get(Capacity.OUTPUT_WINDOW);
   }
 
   /** Requests the next range of the snapshot, if that is due. */
@@ -53,9 +62,12 @@ final class SnapshotReceiver {
     }
     if (window == null) {
       // The rest is for headers, and for data that this node has read but not yet reported.
-      window = new TransferWindow(LEAST_WINDOW, output.transferWindow() * 2 / 3);
+      window = new TransferWindow(leastBytes.value(), output.transferWindow() * 2 / 3);
     }
     if (window.isDue(transfers.partialLength(), nowNs)) {
+      if (window.from() >= leastBytes.value()) {
+        leastBytes.onReached();
+      }
       View view = protocol.view();
       output.send(
           new PeerMessage.SnapshotRequest(
@@ -122,9 +134,13 @@ final class SnapshotReceiver {
 
   private void askForOutputs(long position, long last, long nowNs) {
     if (outputsWindow == null) {
-      outputsWindow = new TransferWindow(LEAST_OUTPUTS, output.transferWindow() / OUTPUT_BYTES);
+      outputsWindow =
+          new TransferWindow(leastOutputs.value(), output.transferWindow() / OUTPUT_BYTES);
     }
     if (outputsWindow.isDue(position, nowNs) && outputsWindow.from() < last) {
+      if (outputsWindow.to() < last) {
+        leastOutputs.onReached();
+      }
       requestOutputs(outputsWindow.from() + 1, Math.min(last, outputsWindow.to()));
     }
   }

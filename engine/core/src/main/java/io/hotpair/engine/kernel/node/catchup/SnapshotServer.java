@@ -1,6 +1,9 @@
 package io.hotpair.engine.kernel.node.catchup;
 
 import io.hotpair.engine.kernel.model.AdoptedView;
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.model.NodeIds;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.SkipRow;
@@ -17,11 +20,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * live stream is not delayed. Used on the sequencing thread.
  */
 final class SnapshotServer {
-  /** The maximum length of a chunk in bytes. It fills six signed datagrams at the default MTU. */
-  private static final int PIECE_LENGTH = 7_992;
-
-  private static final int PIECES_PER_DUTY = 4;
-  private static final long IDLE_NS = 5_000_000_000L;
 
   /**
    * The number of failed snapshot requests after which a replica is sent journal records instead.
@@ -41,7 +39,10 @@ final class SnapshotServer {
   private final AdoptedView protocol;
   private final SnapshotTransfers snapshotTransfers;
   private final CatchUpOutput output;
-  private final UnsafeBuffer chunk = new UnsafeBuffer(new byte[PIECE_LENGTH]);
+  private final UnsafeBuffer chunk;
+  private final Limit chunkBytes;
+  private final Limit chunksPerCycle;
+  private final Limit idleNs;
   private final Transfer[] transfers = new Transfer[NodeIds.MAX];
   private int active;
 
@@ -60,12 +61,17 @@ final class SnapshotServer {
       CatchUpHolds holds,
       AdoptedView protocol,
       SnapshotTransfers snapshotTransfers,
-      CatchUpOutput output) {
+      CatchUpOutput output,
+      Capacities capacities) {
     this.records = records;
     this.holds = holds;
     this.protocol = protocol;
     this.snapshotTransfers = snapshotTransfers;
     this.output = output;
+    chunkBytes = capacities.get(Capacity.SNAPSHOT_CHUNK_BYTES);
+    chunksPerCycle = capacities.get(Capacity.SNAPSHOT_CHUNKS_PER_CYCLE);
+    idleNs = capacities.get(Capacity.SNAPSHOT_IDLE_NS);
+    chunk = new UnsafeBuffer(new byte[chunkBytes.intValue()]);
   }
 
   /**
@@ -183,7 +189,7 @@ final class SnapshotServer {
     int count = send(transfer);
     if (count > 0 || transfer.servedAtNs == 0) {
       transfer.servedAtNs = nowNs;
-    } else if (nowNs - transfer.servedAtNs > IDLE_NS) {
+    } else if (idleNs.isExceededBy(nowNs - transfer.servedAtNs)) {
       end(transfer);
     }
     return count;
@@ -191,8 +197,8 @@ final class SnapshotServer {
 
   private int send(Transfer transfer) {
     int count = 0;
-    while (count < PIECES_PER_DUTY && transfer.next < transfer.end) {
-      int wanted = (int) Math.min(PIECE_LENGTH, transfer.end - transfer.next);
+    while (transfer.next < transfer.end && !chunksPerCycle.isReachedBy(count)) {
+      int wanted = (int) chunkBytes.cap(transfer.end - transfer.next);
       SnapshotTransfers.Served snapshot = transfer.snapshot;
       int length = snapshot.read(transfer.next, chunk, wanted);
       if (length <= 0) {

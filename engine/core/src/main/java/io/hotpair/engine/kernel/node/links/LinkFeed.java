@@ -1,5 +1,7 @@
 package io.hotpair.engine.kernel.node.links;
 
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.model.Lineage;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ring.LinkPosition;
@@ -20,7 +22,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * promoted. Used on the sequencing thread.
  */
 final class LinkFeed implements OutputMerge.Taker {
-  private static final int LIMIT = 512;
   private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
   /** A source needs two seconds to refuse a subscriber whose epoch it has never had. */
@@ -35,6 +36,7 @@ final class LinkFeed implements OutputMerge.Taker {
 
   private final LinkSubscriber subscriber;
   private final LinkRecords records;
+  private final Limit perPoll;
   private final LinkPosition position;
   private final LinkStatus status;
   private final ReplicaProtocol protocol;
@@ -77,6 +79,7 @@ final class LinkFeed implements OutputMerge.Taker {
     this.status = status;
     this.protocol = protocol;
     position = records.position();
+    perPoll = records.capacities().get(Capacity.LINK_FRAMES_PER_POLL);
   }
 
   /** Gives the subscription up. The next poll starts another one. */
@@ -101,7 +104,7 @@ final class LinkFeed implements OutputMerge.Taker {
     }
     int work = 0;
     boolean isReading = true;
-    while (state == State.SUBSCRIBED && work < LIMIT) {
+    while (state == State.SUBSCRIBED && !perPoll.isReachedBy(work)) {
       isReading = (!isBinding || checkCluster()) && passHeld();
       if (!isReading || !subscriber.poll(nowNs)) {
         break;

@@ -1,5 +1,7 @@
 package io.hotpair.engine.kernel.node.links;
 
+import io.hotpair.engine.kernel.model.Limit;
+
 /**
  * Slows a link while a joining node is applying records (L6). A link's backlog saturates the
  * primary, so a node that is no faster would never catch up. The outputs wait at the source
@@ -12,18 +14,24 @@ final class LinkPace {
   /** All links together get one output for this many records that the joining node applies. */
   private static final int RECORDS_PER_OUTPUT = 4;
 
-  /** The outputs that a link may save up while it has none to send. */
-  private static final int MAX_BURST = 512;
-
+  private final Limit burst;
   private long joinerApplied = NO_JOINER;
   private int price;
   private long credit;
+
+  LinkPace(Limit burst) {
+    this.burst = burst;
+  }
 
   /** Call this before each poll, with the number of links that share the pace. */
   void onJoinerAt(long applied, int links) {
     price = RECORDS_PER_OUTPUT * links;
     long progress = joinerApplied == NO_JOINER ? 0 : Math.max(0, applied - joinerApplied);
-    credit = Math.min(credit + progress, (long) MAX_BURST * price);
+    credit += progress;
+    if (credit > burst.value() * price) {
+      credit = burst.value() * price;
+      burst.onReached();
+    }
     joinerApplied = applied;
   }
 

@@ -1,5 +1,7 @@
 package io.hotpair.engine.kernel.node.links;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ring.ClientSequences;
 import io.hotpair.engine.kernel.node.ring.LinkPosition;
@@ -17,7 +19,7 @@ final class LinkRecords {
   private final ReplicaProtocol protocol;
   private final SlotPublisher publisher;
   private final LinkPosition position;
-  private final LinkPace pace = new LinkPace();
+  private final LinkPace pace;
 
   /** The last slot that may change the position. */
   private long awaitedSlot;
@@ -34,6 +36,7 @@ final class LinkRecords {
     this.protocol = protocol;
     sessionId = LinkSession.idOf(source);
     publisher = new SlotPublisher(ring);
+    pace = new LinkPace(ring.capacities().get(Capacity.LINK_BURST));
     position = ring.linkPositions().of(sessionId);
   }
 
@@ -44,6 +47,10 @@ final class LinkRecords {
 
   LinkPosition position() {
     return position;
+  }
+
+  Capacities capacities() {
+    return ring.capacities();
   }
 
   LinkPace pace() {

@@ -1,7 +1,9 @@
 package io.hotpair.engine.kernel.node.pipeline;
 
 import com.lmax.disruptor.Sequence;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.Invariants;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
@@ -34,9 +36,6 @@ public final class ApplyStage {
   /** After this long without a record, the other nodes are probably at the same sequence. */
   private static final long QUIET_NS = 200_000_000;
 
-  /** From this many committed records on, longer turns save more than the answers lose. */
-  private static final int BACKLOG = 128;
-
   private final OperationRing ring;
   private final ReplicatedState state;
   private final Egress egress;
@@ -46,6 +45,7 @@ public final class ApplyStage {
   private final LatencyMeter waits;
   private final StageObserver observer;
   private final CycleBudget turn;
+  private final Limit backlog;
   private final long backlogNs;
   private final SnapshotTransfers transfers;
   private final QueryHandler queries;
@@ -93,8 +93,12 @@ public final class ApplyStage {
     observer = ports.events().stages();
     // This stage may run on another thread, so it has its own time limit.
     turn = new CycleBudget(ports.clocks().monotonic(), settings.waits().turnNs());
+    backlog = settings.capacities().get(Capacity.APPLY_BACKLOG);
     backlogNs = settings.waits().backlogNs();
-    digests = new DigestLog(settings.configuration().digestInterval());
+    digests =
+        new DigestLog(
+            settings.configuration().digestInterval(),
+            settings.capacities().get(Capacity.KEPT_DIGESTS));
     waits = new LatencyMeter(sharedRole, ports.clocks().wall(), ports.events().waits());
     queries = new QueryHandler(state, egress, ports.events()::onQueryFailed);
     transfers = ports.snapshots();
@@ -116,7 +120,7 @@ public final class ApplyStage {
     }
     long first = position;
     long end = ring.committed().get();
-    turn.beginWork(sharedRole.isAnswering(), end - first >= BACKLOG ? backlogNs : 0);
+    turn.beginWork(sharedRole.isAnswering(), backlog.isReachedBy(end - first) ? backlogNs : 0);
     waits.begin();
     while (position < end && isStateAvailable() && (position == first || !turn.isOver())) {
       onSlot(ring.slot(position + 1));

@@ -1,6 +1,8 @@
 package io.hotpair.engine.kernel.node.pipeline;
 
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.Invariants;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
@@ -15,14 +17,13 @@ import io.hotpair.journal.Journal;
  * sequencing thread.
  */
 final class CommitStage {
-  /** Bounds the time of a duty cycle with a very large ring. */
-  private static final int MAX_PER_CYCLE = 4096;
 
   private final SequencedState sequenced;
   private final OperationRing ring;
   private final ReplicaProtocol protocol;
   private final Journal journal;
   private final StageObserver observer;
+  private final Limit perCycle;
   private long position;
 
   CommitStage(
@@ -31,13 +32,14 @@ final class CommitStage {
     this.protocol = protocol;
     this.sequenced = sequenced;
     journal = ports.journal();
+    perCycle = ring.capacities().get(Capacity.COMMITS_PER_CYCLE);
     observer = ports.events().stages();
     position = ring.committed().get();
   }
 
   /** Advances the ring's commit position past all slots that may be applied. */
   int poll() {
-    long journaled = Math.min(ring.journaled().get(), position + MAX_PER_CYCLE);
+    long journaled = position + perCycle.cap(ring.journaled().get() - position);
     long committed = protocol.committed();
     long first = position;
     while (position < journaled) {

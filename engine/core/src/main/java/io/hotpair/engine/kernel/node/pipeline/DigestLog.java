@@ -1,5 +1,8 @@
 package io.hotpair.engine.kernel.node.pipeline;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.agrona.BitUtil;
 
@@ -14,16 +17,22 @@ public final class DigestLog {
   /** Returned if there is no digest for a sequence. */
   public static final long NONE = 0;
 
-  static final int KEPT = 64;
-
-  private final AtomicLongArray sequences = new AtomicLongArray(KEPT + 1);
-  private final AtomicLongArray digests = new AtomicLongArray(KEPT + 1);
+  private final AtomicLongArray sequences;
+  private final AtomicLongArray digests;
+  private final Limit kept;
   private final long interval;
   private volatile long lastSequence;
 
   /** Creates a log that has one digest for every {@code interval} records. */
   public DigestLog(long interval) {
+    this(interval, Capacities.PRODUCTION.get(Capacity.KEPT_DIGESTS));
+  }
+
+  DigestLog(long interval, Limit kept) {
     this.interval = interval;
+    this.kept = kept;
+    sequences = new AtomicLongArray(kept.intValue() + 1);
+    digests = new AtomicLongArray(kept.intValue() + 1);
   }
 
   boolean isDue(long sequence) {
@@ -32,7 +41,7 @@ public final class DigestLog {
   }
 
   private int indexOf(long sequence) {
-    return isDue(sequence) ? (int) ((sequence / interval) % KEPT) : KEPT;
+    return (int) (isDue(sequence) ? (sequence / interval) % kept.value() : kept.value());
   }
 
   void put(long sequence, long digest) {
@@ -53,6 +62,9 @@ public final class DigestLog {
   public long digest(long sequence) {
     int index = indexOf(sequence);
     if (sequences.get(index) != sequence) {
+      if (isDue(sequence) && sequences.get(index) > sequence) {
+        kept.onReached();
+      }
       return NONE;
     }
     long digest = digests.get(index);

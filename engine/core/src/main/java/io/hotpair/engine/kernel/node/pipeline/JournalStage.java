@@ -1,6 +1,8 @@
 package io.hotpair.engine.kernel.node.pipeline;
 
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.Invariants;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.node.membership.Durability;
@@ -27,10 +29,6 @@ import io.hotpair.journal.sbe.RecordKind;
  * Unsequenced slots that this node may not sequence are dropped. Runs on the sequencing thread.
  */
 final class JournalStage {
-  /**
-   * Waiting slots share a timestamp until they have this many records, about a microsecond of work.
-   */
-  private static final int PER_CLOCK_READ = 16;
 
   private final SequencedState sequenced;
   private final OperationRing ring;
@@ -43,8 +41,10 @@ final class JournalStage {
   private final AdmitDecoder admit = new AdmitDecoder();
   private final EpochStartDecoder epochStart = new EpochStartDecoder();
   private final RunCursor run = new RunCursor();
-  private BatchWriter batch = new BatchWriter();
-  private BatchWriter appended = new BatchWriter();
+  private final Limit perClockRead;
+  private final Limit batchBytes;
+  private BatchWriter batch;
+  private BatchWriter appended;
   private long position;
   private long timestampNs;
   private int timedRecords;
@@ -64,6 +64,10 @@ final class JournalStage {
     this.durability = durability;
     this.turn = turn;
     journal = ports.journal();
+    perClockRead = ring.capacities().get(Capacity.RECORDS_PER_CLOCK_READ);
+    batchBytes = ring.capacities().get(Capacity.BATCH_BYTES);
+    batch = new BatchWriter(batchBytes.intValue());
+    appended = new BatchWriter(batchBytes.intValue());
     observer = ports.events().stages();
     position = ring.journaled().get();
   }
@@ -165,7 +169,7 @@ final class JournalStage {
             || previousEpoch(slot) == journal.epochs().lastEpoch(),
         "an EpochStart record names the epoch before it");
     long sequence = journal.lastSequence() + batch.count() + 1;
-    boolean isClockDue = batch.isEmpty() || timedRecords >= PER_CLOCK_READ;
+    boolean isClockDue = batch.isEmpty() || perClockRead.isReachedBy(timedRecords);
     long timeNs = isClockDue ? sequenced.clock().time() : timestampNs;
     timedRecords = (isClockDue ? 0 : timedRecords) + slot.count();
     timestampNs = Math.max(timeNs, slot.timestampNs());
@@ -206,6 +210,7 @@ final class JournalStage {
       journal.append(slot.buffer(), 0, slot.recordLength());
     } else {
       for (batch.addAll(run.wrap(slot, 0)); !run.isAtEnd(); batch.addAll(run)) {
+        batchBytes.onReached();
         appendBatch();
       }
     }

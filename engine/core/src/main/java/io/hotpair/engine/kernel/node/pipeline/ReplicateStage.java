@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node.pipeline;
 
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
@@ -35,7 +36,7 @@ final class ReplicateStage {
   private final CycleBudget turn;
   private final RulesVersionTracker rules;
   private final JournalStage journalStage;
-  private final BatchWriter ownBatch = new BatchWriter();
+  private final BatchWriter ownBatch;
   private final RunCursor run = new RunCursor();
   private final RecordWriter writer = new RecordWriter();
   private long position;
@@ -58,6 +59,7 @@ final class ReplicateStage {
     this.rules = rules;
     this.journalStage = journalStage;
     output = ports.network();
+    ownBatch = new BatchWriter(ring.capacities().get(Capacity.BATCH_BYTES).intValue());
     clock = ports.clocks().monotonic();
     observer = ports.events().stages();
     position = ring.replicated().get();

@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node.pipeline;
 
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ports.NodeClocks;
 import io.hotpair.engine.kernel.node.ring.ProducerQueue;
@@ -18,8 +19,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * timers fall behind. It always leaves some slots to the operations.
  */
 public final class TimerFeed {
-  /** If many timers expire together, an operation waits behind only this many of them. */
-  private static final int IN_FLIGHT = 512;
 
   /** A backlog of operations must not push the timers' share of the ring down. */
   private static final int IN_FLIGHT_PER_WAITING_RECORD = 4;
@@ -36,6 +35,7 @@ public final class TimerFeed {
   private final NodeClocks clocks;
   private final ReplicatedClock clock;
   private final TimerTable.DueHandler due;
+  private final Limit usualInFlight;
   private final int maxInFlight;
   private final AtomicInteger inFlight = new AtomicInteger();
   private long sequencingEpoch;
@@ -60,7 +60,9 @@ public final class TimerFeed {
       LongSupplier backlog,
       TimerTable timers,
       SharedRole sharedRole,
-      NodeClocks clocks) {
+      NodeClocks clocks,
+      Limit usualInFlight) {
+    this.usualInFlight = usualInFlight;
     this.backlog = backlog;
     this.timers = timers;
     this.sharedRole = sharedRole;
@@ -101,7 +103,7 @@ public final class TimerFeed {
   private int queueExpired(long sequence, long timestampNs, int waiting) {
     int growth = Math.max(0, timers.size() - pending);
     // A poll then takes about as long as the records before it, which bounds the duty cycle.
-    long turn = IN_FLIGHT + 2 * Math.min(sequence - applied + growth, maxInFlight);
+    long turn = usualInFlight.value() + 2 * Math.min(sequence - applied + growth, maxInFlight);
     if (sequence != applied) {
       applied = sequence;
       clock.onRecord(timestampNs);
@@ -109,9 +111,13 @@ public final class TimerFeed {
     clock.onTime(clocks.monotonic().nanoTime());
 
     long usual =
-        Math.max(IN_FLIGHT, IN_FLIGHT_PER_WAITING_RECORD * (backlog.getAsLong() - waiting));
+        Math.max(
+            usualInFlight.value(), IN_FLIGHT_PER_WAITING_RECORD * (backlog.getAsLong() - waiting));
     long room = Math.min(usual + arrears + growth, maxInFlight) - waiting;
     int count = timers.pollDue(clock.time(), due, (int) Math.min(turn, room));
+    if (count > 0 && waiting + count >= usualInFlight.value()) {
+      usualInFlight.onReached();
+    }
     arrears =
         count < room && count < turn
             ? Math.min(arrears, waiting + count)

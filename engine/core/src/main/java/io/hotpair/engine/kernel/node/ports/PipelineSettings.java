@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node.ports;
 
+import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import org.agrona.BitUtil;
@@ -22,7 +23,8 @@ public record PipelineSettings(
     int maxSessions,
     long sessionTimeoutNs,
     Durability durability,
-    Waits waits) {
+    Waits waits,
+    Capacities capacities) {
   /** Defaults for tests and small deployments. */
   public static final PipelineSettings DEFAULT =
       new PipelineSettings(
@@ -68,7 +70,7 @@ public record PipelineSettings(
   public PipelineSettings {
     requirePowerOfTwo("ringSize", ringSize, 64);
     requirePowerOfTwo("sessionWindow", configuration.sessionWindow(), 1);
-    requirePowerOfTwo("pendingCapacity", pendingCapacity, 1 << 16);
+    requirePowerOfTwo("pendingCapacity", pendingCapacity, 1 << 13);
     int longest = configuration.operationMaxLength();
     if (longest < 512 || longest > pendingCapacity / 16) {
       throw new IllegalArgumentException(
@@ -78,6 +80,26 @@ public record PipelineSettings(
       throw new IllegalArgumentException(
           "maxSessions, sessionTimeoutNs and digestInterval must be positive");
     }
+  }
+
+  /** Creates settings with the capacities of production. */
+  public PipelineSettings(
+      int ringSize,
+      int pendingCapacity,
+      ClusterConfiguration configuration,
+      int maxSessions,
+      long sessionTimeoutNs,
+      Durability durability,
+      Waits waits) {
+    this(
+        ringSize,
+        pendingCapacity,
+        configuration,
+        maxSessions,
+        sessionTimeoutNs,
+        durability,
+        waits,
+        Capacities.PRODUCTION);
   }
 
   /** Returns a copy with a different ack delay. Use 0 for no delay. */
@@ -90,7 +112,14 @@ public record PipelineSettings(
             waits.turnNs(),
             waits.backlogNs());
     return new PipelineSettings(
-        ringSize, pendingCapacity, configuration, maxSessions, sessionTimeoutNs, durability, other);
+        ringSize,
+        pendingCapacity,
+        configuration,
+        maxSessions,
+        sessionTimeoutNs,
+        durability,
+        other,
+        capacities);
   }
 
   private static void requirePowerOfTwo(String name, int value, int least) {

@@ -1,5 +1,8 @@
 package io.hotpair.engine.kernel.node.ring;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.state.ClosedSessions;
 import io.hotpair.journal.sbe.RecordKind;
@@ -19,7 +22,15 @@ public final class ClientSequences {
   private final Long2LongHashMap lastOf = new Long2LongHashMap(UNKNOWN);
   private final Long2LongHashMap seenOf = new Long2LongHashMap(UNKNOWN);
   private final Long2LongHashMap lastQueryOf = new Long2LongHashMap(UNKNOWN);
-  private final ClosedSessions closed = new ClosedSessions();
+  private final ClosedSessions closed;
+
+  public ClientSequences() {
+    this(Capacities.PRODUCTION.get(Capacity.CLOSED_SESSIONS));
+  }
+
+  ClientSequences(Limit closedSessions) {
+    closed = new ClosedSessions(closedSessions);
+  }
 
   /**
    * Returns the last client sequence of a session. The result is 0 if the session has no operations

@@ -5,6 +5,9 @@ import com.lmax.disruptor.Sequence;
 import com.lmax.disruptor.Sequencer;
 import com.lmax.disruptor.SingleProducerSequencer;
 import com.lmax.disruptor.YieldingWaitStrategy;
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.node.ports.StageTimes;
 import io.hotpair.journal.record.PackLayout;
@@ -34,15 +37,11 @@ public final class OperationRing {
   /** Returned instead of a position if the ring is full. */
   static final long FULL = -1;
 
-  /**
-   * The initial size of a slot, which is small so that the ring stays in the CPU cache. Slots grow
-   * on demand.
-   */
-  private static final int USUAL_RECORD_LENGTH = 256;
-
   /** Holds any batch, from a client or from the primary. */
-  static final int MAX_RUN_LENGTH = PackLayout.MAX_LENGTH;
+  private static final int MAX_RUN_LENGTH = PackLayout.MAX_LENGTH;
 
+  private final Capacities capacities;
+  private final Limit usualLength;
   private final Sequencer ring;
   private final RingSlot[] slots;
 
@@ -57,7 +56,7 @@ public final class OperationRing {
   private final Sequence replicated = new Sequence();
   private final Sequence committed = new Sequence();
   private final Sequence applied = new Sequence();
-  private final ClientSequences clientSequences = new ClientSequences();
+  private final ClientSequences clientSequences;
   private final LinkPositions linkPositions;
   private final int maxPayloadLength;
   private final int maxRecordLength;
@@ -70,11 +69,15 @@ public final class OperationRing {
 
   /** Creates a ring with {@code size} slots. The size must be a power of two. */
   public OperationRing(int size, int maxPayloadLength) {
-    this(size, maxPayloadLength, () -> 0, StageTimes.NONE);
+    this(size, maxPayloadLength, () -> 0, StageTimes.NONE, Capacities.PRODUCTION);
   }
 
   /** Creates a ring that samples the times of its stages. */
-  public OperationRing(int size, int maxPayloadLength, NanoClock clock, StageTimes times) {
+  public OperationRing(
+      int size, int maxPayloadLength, NanoClock clock, StageTimes times, Capacities capacities) {
+    this.capacities = capacities;
+    usualLength = capacities.get(Capacity.SLOT_BYTES);
+    clientSequences = new ClientSequences(capacities.get(Capacity.CLOSED_SESSIONS));
     sampler = new StageSampler(size, clock, times);
     linkPositions = new LinkPositions(size);
     this.maxPayloadLength = maxPayloadLength;
@@ -83,7 +86,7 @@ public final class OperationRing {
     requests = new RequestShare(size, applied);
     keptFreeOfRecords = size / 32 + 1;
     maxRecordLength = align(RecordLayout.recordLength(maxPayloadLength));
-    slotLength = Math.min(USUAL_RECORD_LENGTH, maxRecordLength);
+    slotLength = Math.min(usualLength.intValue(), maxRecordLength);
     memory = new UnsafeBuffer(allocate(MAX_RUN_LENGTH + size * slotLength));
     toLast = new char[size];
     slots = new RingSlot[size];
@@ -232,6 +235,7 @@ public final class OperationRing {
     }
     int recordLength = RecordLayout.recordLength(length);
     if (slot.own().capacity() < recordLength) {
+      usualLength.onReached();
       int grown = align(BitUtil.findNextPositivePowerOfTwo(recordLength));
       slot.own().wrap(allocate(Math.min(grown, maxRecordLength)));
     }
@@ -249,6 +253,10 @@ public final class OperationRing {
             stage, slot.sessionId(), slot.clientSequence() + index, slot.sequence() + index);
       }
     }
+  }
+
+  public Capacities capacities() {
+    return capacities;
   }
 
   public StageSampler sampler() {

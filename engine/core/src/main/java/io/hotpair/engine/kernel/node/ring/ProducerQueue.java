@@ -103,8 +103,10 @@ public final class ProducerQueue {
     }
     while (!fits(length)) {
       if (entries.capacity() >= maxCapacity) {
+        owner.maxBytes.onReached();
         return false;
       }
+      owner.initialBytes.onReached();
       grow();
     }
     return true;

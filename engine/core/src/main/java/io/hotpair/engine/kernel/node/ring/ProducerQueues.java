@@ -1,6 +1,9 @@
 package io.hotpair.engine.kernel.node.ring;
 
 import com.lmax.disruptor.Sequence;
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.PriorityQueue;
@@ -18,20 +21,14 @@ import org.agrona.collections.ArrayListUtil;
  * them.
  */
 public final class ProducerQueues {
-  private static final int INITIAL_CAPACITY = 1 << 14;
-  private static final int MAX_CAPACITY = 1 << 22;
-
-  /** Bounds the time of a duty cycle with a very large ring. */
-  private static final int MAX_PER_CYCLE = 1024;
-
-  /** Polling a few empty queues is cheaper than scheduling them again for each record. */
-  private static final int IDLE_QUEUES = 16;
 
   private final OperationRing ring;
   private final SlotPublisher publisher;
-  private final int initialCapacity;
+  final Limit initialBytes;
+  final Limit maxBytes;
   private final int maxCapacity;
-  private final int idleQueues;
+  private final Limit perCycle;
+  private final Limit idleQueues;
   private final ProducerQueue timers;
   private final Sequence tickets = new Sequence(0);
 
@@ -48,23 +45,25 @@ public final class ProducerQueues {
       new PriorityQueue<>(Comparator.comparingLong(queue -> queue.mergedTicket));
 
   public ProducerQueues(OperationRing ring) {
-    this(ring, INITIAL_CAPACITY, MAX_CAPACITY, IDLE_QUEUES);
+    this(ring, ring.capacities());
   }
 
-  ProducerQueues(OperationRing ring, int initialCapacity, int maxCapacity, int idleQueues) {
+  ProducerQueues(OperationRing ring, Capacities capacities) {
     this.ring = ring;
-    this.initialCapacity = initialCapacity;
-    this.maxCapacity = Math.max(maxCapacity, ProducerQueue.capacityFor(ring.maxPayloadLength()));
-    this.idleQueues = idleQueues;
+    initialBytes = capacities.get(Capacity.PRODUCER_QUEUE_BYTES);
+    maxBytes = capacities.get(Capacity.PRODUCER_QUEUE_MAX_BYTES);
+    maxCapacity = Math.max(maxBytes.intValue(), ProducerQueue.capacityFor(ring.maxPayloadLength()));
+    perCycle = capacities.get(Capacity.PRODUCED_PER_CYCLE);
+    idleQueues = capacities.get(Capacity.IDLE_PRODUCERS);
     publisher = new SlotPublisher(ring, true);
-    timers = new ProducerQueue(this, 0, initialCapacity, maxCapacity);
+    timers = new ProducerQueue(this, 0, initialBytes.intValue(), maxBytes.intValue());
     timers.isScheduled.set(true); // every poll reads it
     ring.reserveFor(timers::timerCount);
   }
 
   /** Creates the queue of an in-process session. Thread-safe. */
   public ProducerQueue forSession(long sessionId) {
-    return new ProducerQueue(this, sessionId, initialCapacity, maxCapacity);
+    return new ProducerQueue(this, sessionId, initialBytes.intValue(), maxCapacity);
   }
 
   /** Returns the queue for expired timers. Its producer limits their share of the ring. */
@@ -101,7 +100,7 @@ public final class ProducerQueues {
       return 0;
     }
     int count = timers.drain(publisher, lastTicket, (int) ring.freeForProducers());
-    int limit = (int) Math.min((ring.freeForClients() + 1) / 2, MAX_PER_CYCLE);
+    int limit = (int) Math.min((ring.freeForClients() + 1) / 2, perCycle.value());
     if (limit > 0) {
       count += merge(lastTicket, limit);
     }
@@ -121,8 +120,11 @@ public final class ProducerQueues {
       count += queue.drain(publisher, ticket, limit - count);
       enqueue(queue, lastTicket);
     }
+    if (count == perCycle.value()) {
+      perCycle.onReached();
+    }
     oldestFirst.clear();
-    if (polled.size() > idleQueues) {
+    if (idleQueues.isExceededBy(polled.size())) {
       unscheduleEmpty();
     }
     return count;

@@ -1,5 +1,7 @@
 package io.hotpair.engine.kernel.node.ring;
 
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.CloseRecord;
@@ -35,6 +37,7 @@ public final class SlotPublisher {
   private final SessionOpenedEncoder sessionOpened = new SessionOpenedEncoder();
   private final QueryEncoder query = new QueryEncoder();
   private final Offers measured = new Offers();
+  private final Limit runBytes;
   private final boolean isForProducers;
 
   public SlotPublisher(OperationRing ring) {
@@ -44,6 +47,7 @@ public final class SlotPublisher {
   SlotPublisher(OperationRing ring, boolean isForProducers) {
     this.ring = ring;
     this.isForProducers = isForProducers;
+    runBytes = ring.capacities().get(Capacity.RUN_BYTES);
   }
 
   private long claim() {
@@ -71,7 +75,7 @@ public final class SlotPublisher {
     measured.wrap(offers).next();
     for (; count < most && !measured.isEmpty() && measured.length() <= longest; measured.next()) {
       int added = RunLayout.headerLength(measured.length()) + measured.length();
-      if (length + added > OperationRing.MAX_RUN_LENGTH) {
+      if (runBytes.isExceededBy(length + added)) {
         break;
       }
       length += added;

@@ -1,5 +1,7 @@
 package io.hotpair.engine.kernel.node.ring;
 
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.journal.sbe.RecordKind;
 import java.util.Arrays;
@@ -19,12 +21,9 @@ import org.jspecify.annotations.Nullable;
 public final class WaitingRequests {
   private static final int PROBES = 8;
 
-  /** Bounds the time of one call with a very large ring. Later calls index the rest. */
-  private static final int MAX_INDEXED_PER_CALL = 8192;
-
-  private static final int MAX_CAPACITY = 1 << 18;
-
   private final OperationRing ring;
+  private final Limit entries;
+  private final Limit perCall;
 
   /** A hash table of ring positions. An entry is free once its slot is applied. */
   private final long[] positions;
@@ -33,7 +32,9 @@ public final class WaitingRequests {
 
   public WaitingRequests(OperationRing ring) {
     this.ring = ring;
-    positions = new long[Math.min(4 * ring.size(), MAX_CAPACITY)];
+    entries = ring.capacities().get(Capacity.WAITING_REQUESTS);
+    perCall = ring.capacities().get(Capacity.REQUESTS_INDEXED_PER_CALL);
+    positions = new long[Math.min(4 * ring.size(), entries.intValue())];
     indexed = ring.applied().get();
     Arrays.fill(positions, indexed);
   }
@@ -87,17 +88,23 @@ public final class WaitingRequests {
 
   private void indexAfter(long applied) {
     indexed = Math.max(indexed, applied);
-    long end = Math.min(ring.lastPublished(), indexed + MAX_INDEXED_PER_CALL);
+    long end = indexed + perCall.cap(ring.lastPublished() - indexed);
     while (indexed < end) {
-      RingSlot slot = ring.slot(++indexed);
-      for (int probe = 0; probe < PROBES && isAnswered(indexed); probe++) {
-        int index = indexOf(slot.sessionId(), numberAt(indexed), probe);
-        if (positions[index] <= applied) {
-          positions[index] = indexed;
-          break;
-        }
+      if (isAnswered(++indexed)) {
+        index(indexed, applied);
       }
     }
+  }
+
+  private void index(long position, long applied) {
+    for (int probe = 0; probe < PROBES; probe++) {
+      int index = indexOf(ring.slot(position).sessionId(), numberAt(position), probe);
+      if (positions[index] <= applied) {
+        positions[index] = position;
+        return;
+      }
+    }
+    entries.onReached();
   }
 
   /** Returns whether a position leads to a response that a client may ask for again. */

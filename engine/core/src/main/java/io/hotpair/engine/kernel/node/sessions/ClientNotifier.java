@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node.sessions;
 
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.AnswerChannel.Status;
@@ -18,14 +19,13 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>The sequencing thread queues the notifications, and the apply thread sends them.
  */
 final class ClientNotifier {
-  private static final int MAX_REQUESTERS = 64;
   private static final String BACKLOG =
       "The primary is working off a backlog. Requests wait their turn.";
 
   private final AnswerChannel.Opener opener;
   private final SharedRole sharedRole;
-  private final ManyToOneConcurrentArrayQueue<Requester> requesters =
-      new ManyToOneConcurrentArrayQueue<>(MAX_REQUESTERS);
+  private final ManyToOneConcurrentArrayQueue<Requester> requesters;
+  private final Limit maxRequesters;
   private final Map<Long, AnswerChannel> channels = new LinkedHashMap<>();
   private volatile boolean isNotificationDue;
   private volatile boolean isReminderDue;
@@ -33,7 +33,9 @@ final class ClientNotifier {
 
   private record Requester(long sessionId, int responseStreamId, String responseChannel) {}
 
-  ClientNotifier(AnswerChannel.Opener opener, SharedRole sharedRole) {
+  ClientNotifier(AnswerChannel.Opener opener, SharedRole sharedRole, Limit maxRequesters) {
+    this.maxRequesters = maxRequesters;
+    requesters = new ManyToOneConcurrentArrayQueue<>(Math.max(2, maxRequesters.intValue()));
     this.opener = opener;
     this.sharedRole = sharedRole;
   }
@@ -99,7 +101,7 @@ final class ClientNotifier {
   private void sendReason(Requester client, Status status, UnsafeBuffer why) {
     AnswerChannel channel = channels.get(client.sessionId());
     if (channel == null) {
-      if (channels.size() == MAX_REQUESTERS) {
+      if (maxRequesters.isReachedBy(channels.size())) {
         closeOldest();
       }
       channel = opener.open(client.responseStreamId(), client.responseChannel());

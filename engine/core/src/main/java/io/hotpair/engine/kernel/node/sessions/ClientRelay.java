@@ -1,5 +1,8 @@
 package io.hotpair.engine.kernel.node.sessions;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ports.RelayOutput;
@@ -33,19 +36,7 @@ public final class ClientRelay {
    */
   static final long DELAY_NS = 10_000_000;
 
-  /**
-   * The maximum number of clients that the relay tracks while they wait for a session to open. The
-   * same number may wait for a session name.
-   */
-  static final int MAX_OPENING = 1024;
-
   private static final long SWEEP_INTERVAL_NS = 1_000_000_000;
-
-  /**
-   * The maximum number of pending messages to scan per tick. The limit prevents a long backlog from
-   * delaying acks and heartbeats.
-   */
-  private static final int SCAN_LIMIT = 512;
 
   private static final long ABSENT = Long.MIN_VALUE;
 
@@ -53,6 +44,8 @@ public final class ClientRelay {
   private final ClientSequences sequences;
   private final PendingOperations pending;
   private final RelayOutput output;
+  private final Limit openings;
+  private final Limit scanned;
   private final int maxRelayed;
   private final PendingOperations.Visitor visitor = this::onPending;
 
@@ -105,12 +98,15 @@ public final class ClientRelay {
       ClientSequences sequences,
       PendingOperations pending,
       RelayOutput output,
-      int maxSessions) {
+      int maxSessions,
+      Capacities capacities) {
     this.protocol = protocol;
     this.sequences = sequences;
     this.pending = pending;
     this.output = output;
-    maxRelayed = maxSessions + MAX_OPENING;
+    openings = capacities.get(Capacity.RELAYED_OPENINGS);
+    scanned = capacities.get(Capacity.RELAY_SCAN);
+    maxRelayed = maxSessions + openings.intValue();
   }
 
   /**
@@ -135,7 +131,7 @@ public final class ClientRelay {
       cursorSinceNs = nowNs;
     }
     long formerNumber = scannedNumber;
-    long next = pending.scan(cursor, SCAN_LIMIT, visitor);
+    long next = pending.scan(cursor, scanned, visitor);
     // A busy primary is late, but it moves the cursor. Relaying would only add to its load.
     if (next != cursor || scannedNumber != formerNumber || waitingEnd == 0) {
       cursor = next;
@@ -258,7 +254,7 @@ public final class ClientRelay {
    */
   private boolean isOverdue(Long2LongHashMap firstRequestsNs, long sessionId) {
     long sinceNs = firstRequestsNs.get(sessionId);
-    if (sinceNs == ABSENT && firstRequestsNs.size() < MAX_OPENING) {
+    if (sinceNs == ABSENT && !openings.isReachedBy(firstRequestsNs.size())) {
       firstRequestsNs.put(sessionId, nowNs);
       return false;
     }

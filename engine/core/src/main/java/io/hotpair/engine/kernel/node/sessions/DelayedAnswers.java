@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node.sessions;
 
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -25,7 +26,6 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
  */
 final class DelayedAnswers {
   private static final int ANSWERED = 1;
-  private static final int CAPACITY = 1 << 14;
   private static final int CLIENT_SEQUENCE = Long.BYTES;
   private static final int IS_OWN = 2 * Long.BYTES;
   private static final int LENGTH = IS_OWN + Byte.BYTES;
@@ -37,21 +37,24 @@ final class DelayedAnswers {
   private final Queue<SessionEgress> waiting = new ArrayDeque<>();
   private final UnsafeBuffer message = new UnsafeBuffer(new byte[LENGTH]);
   private final MessageHandler handler = this::onAnswered;
-  private final OneToOneRingBuffer acks =
-      new OneToOneRingBuffer(
-          new UnsafeBuffer(
-              BufferUtil.allocateDirectAligned(
-                  CAPACITY + RingBufferDescriptor.TRAILER_LENGTH, Long.BYTES)));
+  private final OneToOneRingBuffer acks;
+  private final Limit ackBytes;
 
   DelayedAnswers(
       Long2ObjectHashMap<SessionEgress> egresses,
       SharedRole sharedRole,
       NanoClock clock,
-      long afterNs) {
+      long afterNs,
+      Limit ackBytes) {
     this.egresses = egresses;
     this.sharedRole = sharedRole;
     this.clock = clock;
     this.afterNs = afterNs;
+    this.ackBytes = ackBytes;
+    int length = ackBytes.intValue() + RingBufferDescriptor.TRAILER_LENGTH;
+    acks =
+        new OneToOneRingBuffer(
+            new UnsafeBuffer(BufferUtil.allocateDirectAligned(length, Long.BYTES)));
   }
 
   /**
@@ -64,7 +67,9 @@ final class DelayedAnswers {
     message.putLong(0, sessionId);
     message.putLong(CLIENT_SEQUENCE, clientSequence);
     message.putByte(IS_OWN, (byte) (isOwn ? 1 : 0));
-    acks.write(ANSWERED, message, 0, LENGTH); // dropped if the queue is full
+    if (!acks.write(ANSWERED, message, 0, LENGTH)) {
+      ackBytes.onReached(); // an acknowledgement is only a hint
+    }
   }
 
   private void onAnswered(int type, MutableDirectBuffer buffer, int index, int length) {

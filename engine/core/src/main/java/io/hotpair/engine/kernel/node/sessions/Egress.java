@@ -1,5 +1,7 @@
 package io.hotpair.engine.kernel.node.sessions;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.model.SessionIds;
@@ -56,17 +58,24 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
     this.opener = opener;
     this.sharedRole = sharedRole;
     this.inProcess = inProcess;
-    refusedBudget = new RefusedMessages.Budget(clock);
+    Capacities capacities = settings.capacities();
+    refusedBudget = new RefusedMessages.Budget(clock, capacities.get(Capacity.REFUSED_MESSAGES));
     // SessionEgress sets the first field, which is the window.
     configuration.putInt(Integer.BYTES, settings.configuration().operationMaxLength());
     configuration.putInt(
         2 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMillis(settings.sessionTimeoutNs()));
     configuration.putInt(
         3 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMicros(settings.waits().secondAnswerNs()));
-    notifier = new ClientNotifier(opener, sharedRole);
-    refused = new RefusedClients(opener, sharedRole, clock);
+    notifier = new ClientNotifier(opener, sharedRole, capacities.get(Capacity.NOTIFIED_CLIENTS));
+    refused =
+        new RefusedClients(opener, sharedRole, clock, capacities.get(Capacity.REFUSED_CLIENTS));
     delayedAnswers =
-        new DelayedAnswers(egresses, sharedRole, clock, settings.waits().secondAnswerNs());
+        new DelayedAnswers(
+            egresses,
+            sharedRole,
+            clock,
+            settings.waits().secondAnswerNs(),
+            capacities.get(Capacity.ANSWER_ACK_BYTES));
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.hotpair.engine.kernel.node.sessions;
 
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.model.SessionIds;
@@ -37,18 +39,6 @@ import org.jspecify.annotations.Nullable;
  * with the same message. Buffers are valid only during a call. Used on the sequencing thread.
  */
 public final class IngressFeed {
-  /**
-   * The maximum number of pending operations that a new primary sequences in one batch. A batch's
-   * answers are sent before the next batch starts. The primary's code is still cold after a
-   * promotion, so one large batch would make hundreds of clients wait for the first answer.
-   */
-  private static final int DRAIN_LIMIT = 32;
-
-  /**
-   * The maximum number of sequenced messages that a standby removes from its pending queue in one
-   * duty cycle. Later cycles remove the rest of a larger burst.
-   */
-  private static final int TRIM_LIMIT = 4096;
 
   private final ReplicaProtocol protocol;
   private final ClientSequences clientSequences;
@@ -64,6 +54,8 @@ public final class IngressFeed {
   private final ClientNotifier notifier;
   private final int maxSessions;
   private final int window;
+  private final Limit drained;
+  private final Limit trimmed;
   private final StageObserver observer;
   private final Offers arrived = new Offers();
   private final Consumer<Offers> pendingTaker = this::sequence;
@@ -99,8 +91,17 @@ public final class IngressFeed {
     this.notifier = notifier;
     pending = new PendingOperations(settings.pendingCapacity(), clientSequences);
     maxSessions = settings.maxSessions();
+    drained = settings.capacities().get(Capacity.DRAINED_PER_CYCLE);
+    trimmed = settings.capacities().get(Capacity.TRIMMED_PER_CYCLE);
     window = settings.configuration().sessionWindow();
-    relay = new ClientRelay(protocol, clientSequences, pending, ports.network(), maxSessions);
+    relay =
+        new ClientRelay(
+            protocol,
+            clientSequences,
+            pending,
+            ports.network(),
+            maxSessions,
+            settings.capacities());
     observer = ports.events().stages();
     publisher = new SlotPublisher(ring);
     waiting = new WaitingRequests(ring);
@@ -471,9 +472,15 @@ public final class IngressFeed {
       return true;
     }
     if (protocol.isSequencing()) {
-      return pending.drain(pendingTaker, pendingCloser, DRAIN_LIMIT);
+      boolean isDrained = pending.drain(pendingTaker, pendingCloser, drained.intValue());
+      if (!isDrained) {
+        drained.onReached();
+      }
+      return isDrained;
     }
-    pending.trim(TRIM_LIMIT);
+    if (pending.trim(trimmed.intValue()) == trimmed.value()) {
+      trimmed.onReached();
+    }
     return true;
   }
 

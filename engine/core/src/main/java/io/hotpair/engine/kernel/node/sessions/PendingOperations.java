@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node.sessions;
 
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.node.ring.ClientSequences;
 import io.hotpair.engine.kernel.node.ring.Offers;
 import java.nio.ByteBuffer;
@@ -163,10 +164,10 @@ public final class PendingOperations {
    * @param limit the number of messages after which the scan ends with the current entry.
    * @return the position at which the next call should start.
    */
-  long scan(long from, int limit, Visitor visitor) {
+  long scan(long from, Limit limit, Visitor visitor) {
     MutableDirectBuffer buffer = queue.buffer();
     long position = Math.max(from, queue.consumerPosition());
-    for (int examined = 0; examined < limit && position < end(); examined++) {
+    for (int examined = 0; position < end() && !limit.isReachedBy(examined); examined++) {
       int record = (int) position & (queue.capacity() - 1);
       int recordLength = buffer.getInt(RecordDescriptor.lengthOffset(record));
       int type = buffer.getInt(RecordDescriptor.typeOffset(record));

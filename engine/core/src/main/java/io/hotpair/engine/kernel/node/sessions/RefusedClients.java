@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node.sessions;
 
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ring.RefusalCause;
 import io.hotpair.engine.kernel.state.AnswerChannel;
@@ -16,7 +17,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * one, and the evicted client repeats its request. Runs on the apply thread.
  */
 final class RefusedClients {
-  private static final int MAX_REFUSALS = 4;
 
   /**
    * How long to try to deliver a refusal. After this time, the client has either gone or will ask
@@ -30,7 +30,8 @@ final class RefusedClients {
   private final AnswerChannel.Opener opener;
   private final SharedRole sharedRole;
   private final NanoClock clock;
-  private final Refusal[] refusals = new Refusal[MAX_REFUSALS];
+  private final Refusal[] refusals;
+  private final Limit capacity;
   private int next;
   private int count;
 
@@ -42,7 +43,10 @@ final class RefusedClients {
     }
   }
 
-  RefusedClients(AnswerChannel.Opener opener, SharedRole sharedRole, NanoClock clock) {
+  RefusedClients(
+      AnswerChannel.Opener opener, SharedRole sharedRole, NanoClock clock, Limit capacity) {
+    this.capacity = capacity;
+    refusals = new Refusal[capacity.intValue()];
     this.opener = opener;
     this.sharedRole = sharedRole;
     this.clock = clock;
@@ -59,7 +63,10 @@ final class RefusedClients {
         return;
       }
     }
-    done(next);
+    if (refusals[next] != null) {
+      capacity.onReached();
+      done(next);
+    }
     long untilNs = clock.nanoTime() + TIMEOUT_NS;
     AnswerChannel channel = opener.open(responseStreamId, responseChannel);
     String reason =
@@ -69,13 +76,13 @@ final class RefusedClients {
     UnsafeBuffer why = new UnsafeBuffer(reason.getBytes(StandardCharsets.UTF_8));
     refusals[next] = new Refusal(sessionId, untilNs, channel, why);
     count++;
-    assert count <= MAX_REFUSALS : "a new refusal evicts the oldest";
-    next = (next + 1) % MAX_REFUSALS;
+    assert count <= refusals.length : "a new refusal evicts the oldest";
+    next = (next + 1) % refusals.length;
   }
 
   /** Sends the refusals whose channels have connected, and discards expired ones. */
   void poll() {
-    for (int i = 0; i < MAX_REFUSALS && count > 0; i++) {
+    for (int i = 0; i < refusals.length && count > 0; i++) {
       Refusal refusal = refusals[i];
       if (refusal != null && (refusal.trySend() || clock.nanoTime() - refusal.untilNs() > 0)) {
         done(i);
@@ -92,7 +99,7 @@ final class RefusedClients {
   }
 
   void close() {
-    for (int i = 0; i < MAX_REFUSALS; i++) {
+    for (int i = 0; i < refusals.length; i++) {
       done(i);
     }
   }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node.sessions;
 
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.state.AnswerChannel.Result;
 import io.hotpair.engine.kernel.state.AnswerChannel.Status;
 import java.util.ArrayDeque;
@@ -20,17 +21,16 @@ final class RefusedMessages {
   /** A client that still waits by then has repeated its request, or will. */
   private static final long KEEP_NS = TimeUnit.SECONDS.toNanos(5);
 
-  /** A client's window of queries, and a few other messages. */
-  private static final int MAX_MESSAGES = 264;
-
   /**
    * The memory that all sessions of a node share. Beyond it, clients must repeat their requests.
    */
   static final class Budget {
     private final NanoClock clock;
+    private final Limit perSession;
     private long freeBytes = 16 << 20;
 
-    Budget(NanoClock clock) {
+    Budget(NanoClock clock, Limit perSession) {
+      this.perSession = perSession;
       this.clock = clock;
     }
   }
@@ -52,7 +52,8 @@ final class RefusedMessages {
   /** Keeps a copy, unless the same request already has a response here, or there is no room. */
   void add(Status status, long number, long sequence, DirectBuffer buffer, int length) {
     // A session takes at most about half, so one that is not read cannot use up the budget.
-    boolean hasRoom = messages.size() < MAX_MESSAGES && bytes + length <= budget.freeBytes;
+    boolean hasRoom =
+        !budget.perSession.isReachedBy(messages.size()) && bytes + length <= budget.freeBytes;
     if (hasRoom && !contains(status, number)) {
       byte[] copy = new byte[length];
       buffer.getBytes(0, copy);

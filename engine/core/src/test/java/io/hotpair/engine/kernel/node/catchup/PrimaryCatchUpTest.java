@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotpair.engine.kernel.model.AdoptedView;
+import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.node.pipeline.CycleBudget;
 import io.hotpair.engine.kernel.node.ports.CatchUpOutput;
@@ -45,7 +46,13 @@ class PrimaryCatchUpTest {
   private final Surroundings around = new Surroundings();
   private final CatchUp catchUp =
       new CatchUp(
-          new FakeJournal(), around, around, around, new CycleBudget(() -> 0, 1), unreadable::add);
+          new FakeJournal(),
+          around,
+          around,
+          around,
+          new CycleBudget(() -> 0, 1),
+          unreadable::add,
+          Capacities.PRODUCTION);
   private View view = new View(1, 1, 0, List.of(PRIMARY));
   private long damaged;
   private boolean isOlderBuild;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.AdoptedView;
+import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.node.Silent;
@@ -44,7 +45,7 @@ class SnapshotReceiverTest {
   void shouldLearnThePrimarysFirstOutputButStoreNothingWhileTheDiskIsFull() {
     try (Journal own = OutputRecords.openLog(directory.resolve("own"));
         Journal copies = OutputRecords.openLog(directory.resolve("copies"))) {
-      CopiedOutputs copy = new CopiedOutputs(own, copies, snapshot);
+      CopiedOutputs copy = new CopiedOutputs(own, copies, snapshot, Capacities.PRODUCTION);
       copy.begin();
       SnapshotReceiver receiver = receiverWithoutSpace(copy);
       receiver.onChunk(EPOCH, new SnapshotChunk(1, 1, 1, 0, new UnsafeBuffer(new byte[1])));
@@ -83,6 +84,7 @@ class SnapshotReceiverTest {
                 }),
         Silent.except(
             AdoptedView.class, (method, arguments) -> method.equals("view") ? VIEW : SELF),
-        Silent.except(CatchUpOutput.class, (method, arguments) -> sent.add(arguments[0])));
+        Silent.except(CatchUpOutput.class, (method, arguments) -> sent.add(arguments[0])),
+        Capacities.PRODUCTION);
   }
 }

@@ -2,12 +2,14 @@ package io.hotpair.engine.kernel.node.links;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import org.junit.jupiter.api.Test;
 
 class LinkPaceTest {
   private static final int BACKLOG = 10_000;
 
-  private final LinkPace pace = new LinkPace();
+  private final LinkPace pace = new LinkPace(Capacities.PRODUCTION.get(Capacity.LINK_BURST));
 
   private int outputsAt(long joinerApplied, int links) {
     pace.onJoinerAt(joinerApplied, links);

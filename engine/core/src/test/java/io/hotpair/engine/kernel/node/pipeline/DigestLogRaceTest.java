@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.node.pipeline;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.testing.Race;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,8 @@ class DigestLogRaceTest {
 
     public Overwrite() {
       log.put(1, 11);
-      threads(() -> log.put(1 + DigestLog.KEPT, 22), () -> digest = log.digest(1));
+      threads(
+          () -> log.put(1 + Capacity.KEPT_DIGESTS.production(), 22), () -> digest = log.digest(1));
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.hotpair.engine.kernel.node.pipeline;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ports.NodeClocks;
@@ -33,7 +35,8 @@ class TimerFeedTest {
         backlog,
         timers,
         role,
-        new NodeClocks(() -> 2, () -> 2));
+        new NodeClocks(() -> 2, () -> 2),
+        Capacities.PRODUCTION.get(Capacity.TIMERS_IN_FLIGHT));
   }
 
   private void scheduleExpired(int count) {

@@ -3,6 +3,8 @@ package io.hotpair.engine.kernel.node.ring;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.testing.Race;
 import java.util.ArrayList;
@@ -19,7 +21,13 @@ class ProducerQueuesRaceTest {
   /** A small ring, with queues that soon wrap and grow, and are unscheduled whenever empty. */
   abstract static class Rig extends Race {
     final OperationRing ring = new OperationRing(8, 64);
-    final ProducerQueues queues = new ProducerQueues(ring, 128, 512, 0);
+    final ProducerQueues queues =
+        new ProducerQueues(
+            ring,
+            Capacities.PRODUCTION
+                .with(Capacity.PRODUCER_QUEUE_BYTES, 128)
+                .with(Capacity.PRODUCER_QUEUE_MAX_BYTES, 512)
+                .with(Capacity.IDLE_PRODUCERS, 0));
     final ProducerQueue first = queues.forSession(-1);
     final ProducerQueue second = queues.forSession(-2);
 

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.journal.sbe.RecordKind;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -19,7 +21,13 @@ class ProducerQueuesTest {
   private static final int MAX_LENGTH = 512;
 
   private final OperationRing ring = new OperationRing(64, MAX_LENGTH);
-  private final ProducerQueues queues = new ProducerQueues(ring, 64, 64, 2);
+  private final ProducerQueues queues =
+      new ProducerQueues(
+          ring,
+          Capacities.PRODUCTION
+              .with(Capacity.PRODUCER_QUEUE_BYTES, 64)
+              .with(Capacity.PRODUCER_QUEUE_MAX_BYTES, 64)
+              .with(Capacity.IDLE_PRODUCERS, 2));
   private final UnsafeBuffer bytes = new UnsafeBuffer(new byte[MAX_LENGTH]);
 
   private record Added(long sessionId, long number, UnsafeBuffer payload) {}

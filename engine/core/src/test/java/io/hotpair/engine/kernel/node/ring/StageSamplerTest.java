@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.node.ring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.node.ports.StageTimes.Span;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,7 +24,8 @@ class StageSamplerTest {
         size,
         64,
         () -> nowNs,
-        (span, ns) -> times.computeIfAbsent(span, it -> new ArrayList<>()).add(ns));
+        (span, ns) -> times.computeIfAbsent(span, it -> new ArrayList<>()).add(ns),
+        Capacities.PRODUCTION);
   }
 
   private static void operation(SlotPublisher publisher) {

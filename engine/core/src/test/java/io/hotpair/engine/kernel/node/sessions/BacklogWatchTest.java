@@ -2,6 +2,8 @@ package io.hotpair.engine.kernel.node.sessions;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
@@ -13,7 +15,11 @@ class BacklogWatchTest {
 
   private final OperationRing ring = new OperationRing(64, 512);
   private final BacklogWatch watch =
-      new BacklogWatch(ring, new ClientNotifier(null, new SharedRole()), SECOND_NS);
+      new BacklogWatch(
+          ring,
+          new ClientNotifier(
+              null, new SharedRole(), Capacities.PRODUCTION.get(Capacity.NOTIFIED_CLIENTS)),
+          SECOND_NS);
 
   @Test
   void shouldWaitLongerForKeepAlivesOnlyWhileTheRingIsFull() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.RelayPair;
 import io.hotpair.engine.kernel.node.ScriptedService;
@@ -361,10 +362,12 @@ class ClientRelayTest {
   void shouldBoundItsTablesUnderAFloodOfSessionRequests() {
     pair.isCut = true;
     pair.isRelayLosing = true;
-    for (int id = 2; id < 10 * ClientRelay.MAX_OPENING; id++) {
+    for (int id = 2; id < 10 * Capacity.RELAYED_OPENINGS.production(); id++) {
       pair.open(id);
     }
-    assertEquals(2 * ClientRelay.MAX_OPENING + RelayPair.MAX_SESSIONS, pair.standby.relay().size());
+    assertEquals(
+        2 * Capacity.RELAYED_OPENINGS.production() + RelayPair.MAX_SESSIONS,
+        pair.standby.relay().size());
 
     pair.isCut = false;
     keepAliveFor(1_500 * MS);

@@ -3,6 +3,8 @@ package io.hotpair.engine.kernel.node.sessions;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ring.RefusalCause;
 import io.hotpair.engine.kernel.state.AnswerChannel;
@@ -38,7 +40,10 @@ class RefusedClientsTest {
 
   private RefusedClients withChannelsThatConnectAfter(long delayNs) {
     return new RefusedClients(
-        (streamId, channel) -> new SlowChannel(delayNs), new SharedRole(), () -> nowNs);
+        (streamId, channel) -> new SlowChannel(delayNs),
+        new SharedRole(),
+        () -> nowNs,
+        Capacities.PRODUCTION.get(Capacity.REFUSED_CLIENTS));
   }
 
   private final class SlowChannel implements AnswerChannel {

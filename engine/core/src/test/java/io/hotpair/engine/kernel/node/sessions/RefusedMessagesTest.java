@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.state.AnswerChannel.Result;
 import io.hotpair.engine.kernel.state.AnswerChannel.Status;
 import java.util.ArrayList;
@@ -17,7 +19,9 @@ class RefusedMessagesTest {
 
   private long nowNs;
   private final RefusedMessages refused =
-      new RefusedMessages(new RefusedMessages.Budget(() -> nowNs));
+      new RefusedMessages(
+          new RefusedMessages.Budget(
+              () -> nowNs, Capacities.PRODUCTION.get(Capacity.REFUSED_MESSAGES)));
   private final List<Long> sent = new ArrayList<>();
 
   private void keep(long number, int length) {

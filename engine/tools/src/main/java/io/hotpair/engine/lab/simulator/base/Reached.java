@@ -1,50 +1,93 @@
 package io.hotpair.engine.lab.simulator.base;
 
+import io.hotpair.engine.kernel.model.Capacity;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
-/** Counts how often one or more runs have reached each {@link Situation}. Not thread-safe. */
+/**
+ * Counts how often one or more runs have reached each {@link Situation} and each {@link Capacity}.
+ * Not thread-safe.
+ */
 public final class Reached {
-  private static final String ROW = "%7s %10s  %s";
+  private static final String ROW = "%7s %11s  %s";
 
-  private final long[] times = new long[Situation.values().length];
-  private final long[] runs = new long[times.length];
+  private final Map<Situation, Count> situations = new EnumMap<>(Situation.class);
+  private final Map<Capacity, Count> capacities = new EnumMap<>(Capacity.class);
+
+  private static final class Count {
+    private long runs;
+    private long times;
+
+    void addOne() {
+      runs = 1;
+      times++;
+    }
+
+    void add(Count other) {
+      runs += other.runs;
+      times += other.times;
+    }
+  }
+
+  public Reached() {
+    for (Situation situation : Situation.values()) {
+      situations.put(situation, new Count());
+    }
+    for (Capacity capacity : Capacity.values()) {
+      capacities.put(capacity, new Count());
+    }
+  }
 
   /** Counts an occurrence in the one run that this instance stands for. */
   public void add(Situation situation) {
-    times[situation.ordinal()]++;
-    runs[situation.ordinal()] = 1;
+    situations.get(situation).addOne();
+  }
+
+  /** Counts that a capacity has taken effect in the one run that this instance stands for. */
+  public void add(Capacity capacity) {
+    capacities.get(capacity).addOne();
   }
 
   /** Adds the counts of other runs. */
   public void addAll(Reached other) {
-    Arrays.setAll(times, index -> times[index] + other.times[index]);
-    Arrays.setAll(runs, index -> runs[index] + other.runs[index]);
+    situations.forEach((situation, count) -> count.add(other.situations.get(situation)));
+    capacities.forEach((capacity, count) -> count.add(other.capacities.get(capacity)));
   }
 
   public long times(Situation situation) {
-    return times[situation.ordinal()];
+    return situations.get(situation).times;
+  }
+
+  public long times(Capacity capacity) {
+    return capacities.get(capacity).times;
   }
 
   /** Returns the descriptions of what no run has reached. */
   public List<String> missed() {
-    return Arrays.stream(Situation.values())
-        .filter(situation -> times(situation) == 0)
-        .map(Situation::description)
-        .toList();
+    Map<String, Count> all = byDescription();
+    all.values().removeIf(count -> count.times > 0);
+    return List.copyOf(all.keySet());
   }
 
-  /** Returns a table with a heading, and a line for each situation. */
+  /** Returns a table with a heading, and a line for each situation and capacity. */
   public List<String> table() {
     List<String> lines = new ArrayList<>();
     lines.add(String.format(Locale.ROOT, ROW, "runs", "times", "rare situation"));
-    for (Situation situation : Situation.values()) {
-      int index = situation.ordinal();
-      lines.add(
-          String.format(Locale.ROOT, ROW, runs[index], times[index], situation.description()));
-    }
+    byDescription()
+        .forEach(
+            (text, count) ->
+                lines.add(String.format(Locale.ROOT, ROW, count.runs, count.times, text)));
     return lines;
+  }
+
+  private Map<String, Count> byDescription() {
+    Map<String, Count> all = new LinkedHashMap<>();
+    situations.forEach((situation, count) -> all.put(situation.description(), count));
+    capacities.forEach((capacity, count) -> all.put(capacity + " is reached", count));
+    return all;
   }
 }

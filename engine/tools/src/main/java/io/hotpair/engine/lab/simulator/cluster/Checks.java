@@ -268,6 +268,7 @@ public final class Checks {
       if (isNew) {
         sim.history().checkCloseReason(node.name(), node.disk().bytes(sequence));
         timers.onCommitted(node.disk().bytes(sequence));
+        sim.closedSessions().onCommitted(node.disk().bytes(sequence));
       }
       if (isNew && link != null) {
         link.checks().onCommitted(node.disk(), sequence);

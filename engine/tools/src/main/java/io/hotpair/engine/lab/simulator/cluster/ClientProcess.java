@@ -17,6 +17,7 @@ import io.hotpair.engine.lab.simulator.network.SimInterface;
 import io.hotpair.engine.lab.simulator.network.StreamType;
 import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
+import io.hotpair.engine.lab.simulator.plan.Sizes;
 import io.hotpair.engine.session.SessionName;
 import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.message.AnswerHandler;
@@ -211,7 +212,8 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
                 observerId,
                 random.happens(0.9),
                 sim.parameters().sessionTimeoutNs(),
-                TIMINGS),
+                TIMINGS,
+                sim.capacities()),
             wire,
             sim::nowNs,
             () -> newSessionId(name != null),
@@ -228,7 +230,7 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
     areInboxesSmall = random.happens(0.5);
     streams =
         new SharedStreams(
-            reassembly -> new SimClientStreams(this, channel),
+            reassembly -> new SimClientStreams(this, channel, sim.parameters().sizes().streams()),
             sim.rejections(),
             areInboxesSmall ? SMALL_INBOXES : SharedStreams.Limits.DEFAULT,
             () -> PAUSE_SPEED * sim.nowNs());
@@ -320,7 +322,7 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
     if (frame.is(OfferDecoder.TEMPLATE_ID) || frame.is(OfferBatchDecoder.TEMPLATE_ID)) {
       sim.countBatch("offer batches", frame);
       lastOffers.add(frame);
-      if (lastOffers.size() > RunParameters.SESSION_WINDOW) {
+      if (lastOffers.size() > Sizes.USUAL_WINDOW) {
         lastOffers.remove();
       }
     }

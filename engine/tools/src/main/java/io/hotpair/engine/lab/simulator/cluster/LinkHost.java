@@ -44,7 +44,8 @@ final class LinkHost implements SimClientStreams.Network, AnswerReceiver {
     source.network().restart(endpoint, source.nowNs());
     SharedStreams streams =
         new SharedStreams(
-            reassembly -> new SimClientStreams(this, channel),
+            reassembly ->
+                new SimClientStreams(this, channel, source.parameters().sizes().streams()),
             source.rejections(),
             SharedStreams.Limits.DEFAULT,
             () -> ClientProcess.PAUSE_SPEED * source.nowNs());

@@ -92,7 +92,9 @@ final class NodeProcess {
             new NodeSettings(
                 node.id(),
                 sim.parameters().protocolSettings(),
-                sim.parameters().pipelineSettings(node.id(), node.configuration(), maxClients)),
+                sim.parameters()
+                    .pipelineSettings(
+                        node.id(), node.configuration(), maxClients, sim.capacities())),
             node.services().newLiveService(),
             new NodePorts(
                 journal,

@@ -58,7 +58,8 @@ final class OutputConsumer implements OutputMerge.Taker {
   Subscription subscribe(long id, ClusterPort port) {
     String stream = streamId < 0 ? SimService.STREAM : "";
     Subscription.Request request = new Subscription.Request(id, sim.nowNs(), streamId, stream);
-    subscription = new Subscription(request, new OutputMerge(number, epoch, this), port);
+    subscription =
+        new Subscription(request, new OutputMerge(number, epoch, this, sim.capacities()), port);
     return subscription;
   }
 

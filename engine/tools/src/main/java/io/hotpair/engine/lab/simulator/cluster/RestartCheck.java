@@ -51,7 +51,8 @@ final class RestartCheck {
             drawn.outputs(),
             () -> SimService.NAME,
             null, // a service factory could hide a gap, by recreating the outputs
-            new AdapterLog((event, values) -> {}, new Notices()));
+            new AdapterLog((event, values) -> {}, new Notices()),
+            sim.capacities());
     try (NodeStorage files = new StorageRepair(plan, new FaultlessStorage(remains)).open()) {
       RuntimeException corruption = files.corruption();
       if (corruption != null) {

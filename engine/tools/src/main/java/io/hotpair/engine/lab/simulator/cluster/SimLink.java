@@ -52,7 +52,7 @@ public final class SimLink {
 
   /** Creates the holds of a starting process of the source. */
   LinkHolds newHolds(SimNode node) {
-    LinkHolds created = new LinkHolds(List.of(HOLD_NAME));
+    LinkHolds created = new LinkHolds(List.of(HOLD_NAME), source.capacities());
     holds.put(node, created);
     heldFrom.put(node, created.heldFrom());
     return created;

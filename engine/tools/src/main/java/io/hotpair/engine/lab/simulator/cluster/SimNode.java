@@ -78,7 +78,7 @@ public final class SimNode {
     scheduler = new SimThreads(sim, random.split(), () -> this.disk.takesNs(), this::beforeFsync);
     points = scheduler.points();
     usedDisks.add(disk);
-    configuration = sim.parameters().deployment().configuration();
+    configuration = sim.parameters().sizes().configuration();
     name = "node-" + id + (endpoint == id ? "" : "'" + endpoint);
   }
 

@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
+import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.Reached;
 import io.hotpair.engine.lab.simulator.base.SimClock;
@@ -59,6 +60,7 @@ public final class SimRun {
 
   private final RunLimits limits;
   private final RunParameters parameters;
+  private final Capacities capacities;
   private final Trace trace;
   private final UserService userService;
   private final BugInjector injector;
@@ -68,6 +70,7 @@ public final class SimRun {
   private final ReceivedAnswers received = new ReceivedAnswers();
   private final TimestampCheck.Latest latestTimestamp = new TimestampCheck.Latest();
   private final SimRoutes routes = new SimRoutes(this);
+  private final ClosedSessionChecks closedSessions = new ClosedSessionChecks(this);
   private final Checks checks;
   private final SimBuilds builds;
   private final List<SimNode> processes = new ArrayList<>();
@@ -131,6 +134,7 @@ public final class SimRun {
             stress,
             injector::injects,
             random.split());
+    capacities = new Capacities(parameters.sizes().capacities()::of, reached::add);
     firstLinkEndpoint = maxEndpoints() + options.allWatchdogs() - 1;
     int linkEndpoints = name.isEmpty() ? 0 : nodeCount + MAX_EXTRA_PROCESSES;
     network = new SimNetwork(firstLinkEndpoint + linkEndpoints, parameters, random.split());
@@ -208,6 +212,10 @@ public final class SimRun {
     return latestTimestamp;
   }
 
+  ClosedSessionChecks closedSessions() {
+    return closedSessions;
+  }
+
   SimRoutes routes() {
     return routes;
   }
@@ -241,6 +249,7 @@ public final class SimRun {
     require(() -> checks.hasRecovered() && builds.hasRecovered());
     checks.atEnd();
     processes.stream().filter(SimNode::isUp).forEach(node -> StorageChecks.atEnd(this, node));
+    processes.stream().filter(SimNode::isUp).forEach(closedSessions::check);
   }
 
   /** Runs until a condition is true, and fails the run if that takes too long. */
@@ -317,6 +326,11 @@ public final class SimRun {
   /** Counts one occurrence of a rare situation. */
   public void reach(Situation situation) {
     reached.add(situation);
+  }
+
+  /** Returns the drawn capacities, which count as reached when they take effect. */
+  Capacities capacities() {
+    return capacities;
   }
 
   public Reached reached() {

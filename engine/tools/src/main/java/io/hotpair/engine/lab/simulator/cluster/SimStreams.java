@@ -22,6 +22,7 @@ import io.hotpair.transport.streams.NodeHandlers;
 import io.hotpair.transport.streams.NodeStreams;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 
@@ -49,10 +50,10 @@ public final class SimStreams implements NodeStreams {
     this.sim = sim;
     this.node = node;
     this.cluster = cluster;
-    control = new ControlPublisher(new SimSink(StreamType.CONTROL, cluster, this::sendControl));
-    acks = new ControlPublisher(new SimSink(StreamType.ACKS, cluster, this::sendData));
-    records = new RecordPublisher(new SimSink(StreamType.RECORDS, cluster, this::sendData));
-    catchUps = new CatchUpPublisher(new SimSink(StreamType.CATCH_UP, cluster, this::sendData));
+    control = new ControlPublisher(sink(StreamType.CONTROL, this::sendControl));
+    acks = new ControlPublisher(sink(StreamType.ACKS, this::sendData));
+    records = new RecordPublisher(sink(StreamType.RECORDS, this::sendData));
+    catchUps = new CatchUpPublisher(sink(StreamType.CATCH_UP, this::sendData));
     FrameRejections rejections = sim.rejections();
     FrameReceiver ofControl =
         FrameReceiver.of(new ControlAdapter(handlers.control(), rejections, cluster));
@@ -69,6 +70,10 @@ public final class SimStreams implements NodeStreams {
     receivers.put(StreamType.INGRESS, new FrameReceiver(ingress));
   }
 
+  private SimSink sink(StreamType stream, Function<Frame, SendResult> network) {
+    return new SimSink(stream, sim.parameters().sizes().streams(), cluster, network);
+  }
+
   /** Delivers at most {@code limit} frames that have arrived, and returns how many. */
   int poll(StreamType stream, int limit) {
     return sim.network().poll(node.endpoint(), stream, limit, node.localNs(), receiver);
@@ -82,7 +87,8 @@ public final class SimStreams implements NodeStreams {
   }
 
   private boolean receive(Frame sent) {
-    if (sent.stream() == StreamType.INGRESS && !isReceivingClients) {
+    if (sent.stream() == StreamType.INGRESS
+        && (!isReceivingClients || sim.closedSessions().isTooLate(sent))) {
       return true;
     }
     Frame frame = sim.injector().arriving(node, sent);
@@ -152,8 +158,7 @@ public final class SimStreams implements NodeStreams {
     private final AnswerReceiver client;
     private final long connectedNs = sim.nowNs() + CONNECT_NS;
     private final AnswerWriter writer =
-        new AnswerWriter(
-            node.id(), new SimSink(StreamType.ANSWERS, cluster, this::send), recipients);
+        new AnswerWriter(node.id(), sink(StreamType.ANSWERS, this::send), recipients);
 
     Answers(String channel) {
       this.channel = channel;
@@ -197,6 +202,11 @@ public final class SimStreams implements NodeStreams {
         return SendResult.NOT_CONNECTED;
       }
       return sim.faults().isBackPressured(node.id()) ? SendResult.BACK_PRESSURED : writer.flush();
+    }
+
+    @Override
+    public int datagramPayloadLength() {
+      return sim.parameters().sizes().streams().datagramLength();
     }
 
     private SendResult send(Frame original) {

@@ -62,7 +62,8 @@ final class StorageTasks {
             drawn.outputs(),
             () -> SimService.NAME,
             new CheckedServiceFactory(this::newService),
-            new AdapterLog(this::onEvent, new Notices()));
+            new AdapterLog(this::onEvent, new Notices()),
+            sim.capacities());
   }
 
   private ReplicatedService newService() {
@@ -118,7 +119,7 @@ final class StorageTasks {
   }
 
   private SnapshotStore store() {
-    return new SnapshotStore(port.disk(), SimFiles.ROOT);
+    return new SnapshotStore(port.disk(), SimFiles.ROOT, plan.capacities());
   }
 
   void stopIfRepairIsDue() {

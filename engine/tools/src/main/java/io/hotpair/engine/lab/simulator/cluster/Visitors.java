@@ -8,6 +8,7 @@ import io.hotpair.engine.kernel.client.SessionListener;
 import io.hotpair.engine.kernel.client.SessionOptions;
 import io.hotpair.engine.kernel.client.Subscriber;
 import io.hotpair.engine.kernel.client.Subscription;
+import io.hotpair.engine.kernel.state.ReplyCache;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
@@ -176,7 +177,11 @@ final class Visitors implements SessionListener {
 
   @Override
   public void onNoAnswer(long clientSequence, long sequence, int nodeId, String reason) {
-    throw violation("gets no answer: " + reason);
+    if (!reason.equals(ReplyCache.EVICTED)) {
+      throw violation("gets no answer: " + reason);
+    }
+    EvictionCheck.require(sim, "a trader", 1);
+    advance();
   }
 
   @Override

@@ -16,6 +16,7 @@ import io.hotpair.engine.lab.simulator.network.Frame;
 import io.hotpair.engine.lab.simulator.network.SimSink;
 import io.hotpair.engine.lab.simulator.network.StreamType;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
+import io.hotpair.engine.lab.simulator.plan.Sizes;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.channel.Topology;
 import io.hotpair.transport.frame.ClusterId;
@@ -58,6 +59,7 @@ public final class WatchdogWire implements ViewSender {
     SimSink sink =
         new SimSink(
             StreamType.CONTROL,
+            Sizes.Streams.USUAL,
             cluster,
             frame -> {
               lastSent = frame;

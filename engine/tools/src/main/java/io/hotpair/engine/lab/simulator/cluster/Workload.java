@@ -3,6 +3,7 @@ package io.hotpair.engine.lab.simulator.cluster;
 import io.hotpair.engine.kernel.client.ClientSession;
 import io.hotpair.engine.kernel.client.QueryMode;
 import io.hotpair.engine.kernel.client.SessionListener;
+import io.hotpair.engine.kernel.state.ReplyCache;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
 import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.base.Violation;
@@ -13,6 +14,7 @@ import io.hotpair.engine.session.SessionName;
 import io.hotpair.transport.message.AnswerHandler;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -27,7 +29,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class Workload implements SessionListener {
   private static final double RELEASE = 0.004;
-  private static final double BURST = 0.02;
 
   /** An operation, and the highest sequence that any client had received before it was offered. */
   private record Request(DirectBuffer bytes, long after, long offeredNs) {}
@@ -149,11 +150,7 @@ final class Workload implements SessionListener {
       // until the window is full
     }
     if (nowNs >= nextOfferNs) {
-      boolean isBurst = sim.parameters().deployment().hasBursts() && random.happens(BURST);
-      int left = isBurst ? random.below(2 * session.config().window()) : 0;
-      while (offer(session, isStopped) && left > 0) {
-        left--;
-      }
+      offerSome(session, isStopped);
     }
     if (isAsking && nowNs >= nextQueryNs && session.requests().queriesInFlight() == 0) {
       nextQueryNs = nowNs + random.about(sim.parameters().thinkNs());
@@ -170,6 +167,18 @@ final class Workload implements SessionListener {
         session.query(new UnsafeBuffer(new byte[length]), 0, length, query.mode());
       }
     }
+  }
+
+  /** Offers one operation, or a burst that travels as a batch. */
+  private void offerSome(ClientSession session, boolean isStopped) {
+    boolean isBurst = random.happens(sim.parameters().sizes().load().burstShare());
+    long wanted = isBurst ? random.scaled(2, 2L * session.config().window()) : 1;
+    int count = 0;
+    while (count < wanted && offer(session, isStopped)) {
+      count++;
+    }
+    // Bursts change the shape of the load more than its rate.
+    nextOfferNs += count / 2 * sim.parameters().thinkNs();
   }
 
   private QueryMode unsequencedMode() {
@@ -189,7 +198,8 @@ final class Workload implements SessionListener {
       }
       requests.add(new Request(newOperation(), sim.received().lastReceivedAnswer(), sim.nowNs()));
     }
-    if (session.offer(requests.get(offered).bytes(), 0, SimService.OPERATION_LENGTH) > 0) {
+    DirectBuffer operation = requests.get(offered).bytes();
+    if (session.offer(operation, 0, operation.capacity()) > 0) {
       offered++;
       nextOfferNs = sim.nowNs() + random.about(sim.parameters().thinkNs());
       return true;
@@ -211,7 +221,20 @@ final class Workload implements SessionListener {
     if (sim.parameters().has(Fault.SKIPPED_OPERATION) && !isFlooding && random.happens(0.003)) {
       key = SimService.POISON;
     }
-    return new UnsafeBuffer(SimService.operation(index, ++created, key, random.anyLong()));
+    return new UnsafeBuffer(padded(SimService.operation(index, ++created, key, random.anyLong())));
+  }
+
+  /** Operations of different lengths end at different places in slots, batches and datagrams. */
+  private byte[] padded(byte[] operation) {
+    int longest = sim.parameters().sizes().load().longestOperation();
+    if (longest == 0 || random.happens(0.5)) {
+      return operation;
+    }
+    byte[] padded = Arrays.copyOf(operation, (int) random.between(operation.length, longest));
+    for (int i = operation.length; i < padded.length; i++) {
+      padded[i] = (byte) (created + i);
+    }
+    return padded;
   }
 
   /** Returns a handler that inspects each message before the session filters it. */
@@ -241,18 +264,30 @@ final class Workload implements SessionListener {
 
   @Override
   public void onNoAnswer(long clientSequence, long sequence, int nodeId, String reason) {
-    if (!SimService.isLongAnswer(complete(clientSequence, sequence).bytes(), 0)) {
+    if (reason.equals(ReplyCache.EVICTED)) {
+      onEvicted(clientSequence);
+    } else if (!SimService.isLongAnswer(complete(clientSequence, sequence).bytes(), 0)) {
       throw violation("answers", "is refused a short answer");
     }
   }
 
-  private Request complete(long clientSequence, long sequence) {
+  private void onEvicted(long clientSequence) {
+    EvictionCheck.require(sim, name, offered);
+    next(clientSequence);
+    sim.event(name, "has lost the evicted answer #", clientSequence);
+  }
+
+  private Request next(long clientSequence) {
     if (offered == 0 || clientSequence != answered + 1) {
       throw violation("answers", "receives answer " + clientSequence + " after " + answered);
     }
     offered--;
     answered++;
-    Request request = requests.remove(0);
+    return requests.remove(0);
+  }
+
+  private Request complete(long clientSequence, long sequence) {
+    Request request = next(clientSequence);
     if (sequence <= request.after()) {
       throw violation(
           "linearizable", "was answered at " + sequence + ", but offered after " + request.after());

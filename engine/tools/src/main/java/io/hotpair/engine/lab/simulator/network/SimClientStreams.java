@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.simulator.network;
 
+import io.hotpair.engine.lab.simulator.plan.Sizes;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameSink;
 import io.hotpair.transport.frame.Reassembly;
@@ -22,20 +23,22 @@ public final class SimClientStreams implements ClientStreams {
 
   private final Network network;
   private final String channel;
+  private final Sizes.Streams lengths;
 
-  public SimClientStreams(Network network, String channel) {
+  public SimClientStreams(Network network, String channel, Sizes.Streams lengths) {
+    this.lengths = lengths;
     this.network = network;
     this.channel = channel;
   }
 
   @Override
   public FrameSink ingress(ClusterId cluster) {
-    return new SimSink(StreamType.INGRESS, cluster, network::toNodes);
+    return new SimSink(StreamType.INGRESS, lengths, cluster, network::toNodes);
   }
 
   @Override
   public FrameSink toObserver(int observerId, int length, ClusterId cluster) {
-    return new SimSink(StreamType.INGRESS, cluster, network::toObserver);
+    return new SimSink(StreamType.INGRESS, lengths, cluster, network::toObserver);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.hotpair.engine.lab.simulator.network;
 
 import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.lab.simulator.plan.Sizes;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameSink;
 import io.hotpair.transport.frame.SendResult;
@@ -11,18 +12,23 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** The sending end of a simulated stream. It enforces the size limits of an Aeron publication. */
 public final class SimSink implements FrameSink {
   /** The payload of a datagram with the default MTU. */
-  public static final int MAX_PAYLOAD_LENGTH = 1376;
+  public static final int MAX_PAYLOAD_LENGTH = Sizes.USUAL_DATAGRAM;
 
-  private static final int TERM_LENGTH = 1 << 20;
-  private static final int MAX_MESSAGE_LENGTH = TERM_LENGTH / 8;
+  private static final int MAX_MESSAGE_LENGTH = Sizes.Streams.USUAL.termLength() / 8;
 
   private final StreamType stream;
+  private final Sizes.Streams lengths;
   private final ClusterId cluster;
   private final Function<Frame, SendResult> network;
   private long position;
 
-  public SimSink(StreamType stream, ClusterId cluster, Function<Frame, SendResult> network) {
+  public SimSink(
+      StreamType stream,
+      Sizes.Streams lengths,
+      ClusterId cluster,
+      Function<Frame, SendResult> network) {
     this.stream = stream;
+    this.lengths = lengths;
     this.cluster = cluster;
     this.network = network;
   }
@@ -53,12 +59,12 @@ public final class SimSink implements FrameSink {
 
   @Override
   public int maxPayloadLength() {
-    return MAX_PAYLOAD_LENGTH;
+    return lengths.datagramLength();
   }
 
   @Override
   public int termLength() {
-    return TERM_LENGTH;
+    return lengths.termLength();
   }
 
   @Override

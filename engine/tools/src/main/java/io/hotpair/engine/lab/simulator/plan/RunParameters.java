@@ -2,6 +2,7 @@ package io.hotpair.engine.lab.simulator.plan;
 
 import io.hotpair.engine.internal.adapter.AdapterSettings;
 import io.hotpair.engine.internal.adapter.RegistrationTimings;
+import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.ProcessIds;
 import io.hotpair.engine.kernel.model.Site;
@@ -27,7 +28,6 @@ import java.util.stream.IntStream;
  * The randomly chosen parameters of one run: its faults and their rates, its network and its load.
  */
 public final class RunParameters {
-  public static final int SESSION_WINDOW = 16;
   public static final int MAX_CLIENTS = 1024;
   public static final long TAKEOVER_TIMEOUT_NS = 60_000_000;
   public static final String CLUSTER_NAME = "simulated";
@@ -82,6 +82,7 @@ public final class RunParameters {
   private final long secondAnswerNs;
   private final StorageParameters storage;
   private final Deployment deployment;
+  private final Sizes sizes;
 
   /**
    * The latency of messages, and how often a message is lost, duplicated or delayed by
@@ -172,11 +173,10 @@ public final class RunParameters {
     ackHoldNs = random.happens(0.5) ? random.scaled(MS / 10, 5 * MS) : 0;
     Deployment owners = Deployment.draw(has(Fault.SECOND_PROCESS), isLinked, random.split());
     deployment = isScripted || isFocused ? Deployment.USUAL : owners;
+    sizes = Sizes.USUAL;
     storage =
         StorageParameters.draw(
-            has(Fault.SHORT_RETENTION),
-            deployment.configuration().digestInterval(),
-            random.split());
+            has(Fault.SHORT_RETENTION), sizes.configuration().digestInterval(), random.split());
     secondAnswerNs = random.happens(0.8) ? random.scaled(MS, 15 * MS) : 0;
 
     if (isWireMixed) {
@@ -230,15 +230,22 @@ public final class RunParameters {
   }
 
   public PipelineSettings pipelineSettings(
-      int nodeId, ClusterConfiguration configuration, int maxClients) {
+      int nodeId, ClusterConfiguration configuration, int maxClients, Capacities capacities) {
+    Sizes.Pipeline drawn = sizes.pipeline();
     return new PipelineSettings(
-        64,
-        1 << 16,
+        drawn.ringSize(),
+        drawn.pendingBytes(),
         configuration,
         maxClients,
         sessionTimeoutNs,
         durability(nodeId),
-        new PipelineSettings.Waits(20 * MS, ackHoldNs, secondAnswerNs, 1));
+        new PipelineSettings.Waits(
+            drawn.sendPatienceNs(), ackHoldNs, secondAnswerNs, drawn.turnNs(), drawn.backlogNs()),
+        capacities);
+  }
+
+  public Sizes sizes() {
+    return sizes;
   }
 
   public Deployment deployment() {
@@ -250,7 +257,7 @@ public final class RunParameters {
         4 * MS,
         5 * MS,
         new PeerTimeouts(60 * MS, 60 * MS, 10 * MS),
-        16,
+        sizes.pipeline().admitLag(),
         20 * MS,
         200 * MS,
         new Probation.Limits(400 * MS, 8 * MS));
@@ -347,7 +354,7 @@ public final class RunParameters {
     return String.format(
         Locale.ROOT,
         "%d nodes, %d clients, %s, %s, faults %s, safety phase %d ms, steps of %d us, latency %d + %d"
-            + " us, loss %.3f, faults last %d ms, down for %d ms, an operation every %.1f ms%s",
+            + " us, loss %.3f, faults last %d ms, down for %d ms, an operation every %.1f ms%s, %s",
         nodes,
         clients,
         mappedId < 0 ? durability : durability + " except node " + mappedId,
@@ -363,6 +370,7 @@ public final class RunParameters {
         thinkNs / 1e6,
         sessionTimeoutNs < 10_000 * MS
             ? ", sessions time out after " + sessionTimeoutNs / MS + " ms"
-            : "");
+            : "",
+        sizes);
   }
 }

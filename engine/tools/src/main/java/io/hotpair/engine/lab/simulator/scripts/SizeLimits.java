@@ -4,8 +4,8 @@ import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.wire.PromiseFrame;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.StoredView;
-import io.hotpair.engine.kernel.state.ClosedSessions;
 import io.hotpair.engine.kernel.state.ReplyCache;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.kernel.watchdog.status.TableSize;
@@ -14,7 +14,7 @@ import io.hotpair.engine.lab.simulator.cluster.SimNode;
 import io.hotpair.engine.lab.simulator.cluster.SimRun;
 import io.hotpair.engine.lab.simulator.cluster.SimWatchdog;
 import io.hotpair.engine.lab.simulator.network.SimSink;
-import io.hotpair.engine.lab.simulator.plan.RunParameters;
+import io.hotpair.engine.lab.simulator.plan.Sizes;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.journal.record.PackLayout;
@@ -58,16 +58,16 @@ final class SizeLimits {
   private static final Map<String, Integer> LIMITS =
       Map.of(
           "ClosedSessions.ids",
-          ClosedSessions.CAPACITY,
+          (int) Capacity.CLOSED_SESSIONS.production(),
           "ClosedSessions.inOrder",
-          ClosedSessions.CAPACITY,
+          (int) Capacity.CLOSED_SESSIONS.production(),
           "EpochTable.epochs",
           SnapshotHeader.MAX_EPOCHS,
           "EpochTable.firstSequences",
           SnapshotHeader.MAX_EPOCHS,
           // Instances of these classes have arrays of different lengths.
           "Page.shortAnswers",
-          RunParameters.SESSION_WINDOW * ReplyCache.SHORT,
+          Sizes.USUAL_WINDOW * ReplyCache.SHORT,
           "ServiceBuffer.initial",
           Outputs.MAX_LENGTH,
           "PackWriter.bytes",

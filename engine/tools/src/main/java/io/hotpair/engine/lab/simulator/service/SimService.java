@@ -62,6 +62,9 @@ public final class SimService implements ReplicatedService {
   /** A query of 1 to this many bytes fails, in another way for each length. */
   public static final int INVALID_QUERIES = 4;
 
+  /** The length of an occasional answer that needs its own buffer in the reply cache. */
+  public static final int LONGEST_ANSWER = 2 * ReplyCache.SHORT;
+
   public static final String NAME = "simulated";
 
   /**
@@ -223,7 +226,7 @@ public final class SimService implements ReplicatedService {
       answer.putByte(MAX_ANSWER_LENGTH, (byte) 1);
       return value % 2 == 0 ? MAX_ANSWER_LENGTH + 1 : -1;
     }
-    return value % 59 == 1 ? 2 * ReplyCache.SHORT : 3 * Long.BYTES;
+    return value % 59 == 1 ? LONGEST_ANSWER : 3 * Long.BYTES;
   }
 
   /** Makes a timer or the end of the session throw. Returns false if the operation must throw. */
