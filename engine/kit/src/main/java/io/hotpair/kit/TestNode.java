@@ -3,15 +3,19 @@ package io.hotpair.kit;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.Notice;
+import io.hotpair.engine.internal.snapshot.RestoreChecks;
 import io.hotpair.engine.internal.snapshot.ServiceInstances;
+import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.replica.ReplicaContext;
 import io.hotpair.engine.replica.TestReplica;
 import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.journal.JournalException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -31,6 +35,7 @@ final class TestNode implements AutoCloseable {
   private ReplicatedService serving;
   private CompletableFuture<Void> ending = CompletableFuture.completedFuture(null);
   private volatile Throwable failure;
+  private volatile String restoreFault;
 
   TestNode(Settings settings, Supplier<ReplicatedService> services, EpochNanoClock clock) {
     this.clock = clock;
@@ -53,13 +58,15 @@ final class TestNode implements AutoCloseable {
     ending.join();
     failure = null;
     running =
-        new TestReplica(
+        TestReplica.checkingRestores(
             new ReplicaContext()
                 .settings(settings)
                 .service(service)
                 .serviceFactory(services)
                 .clock(clock)
-                .failureHandler(error -> failure = error));
+                .failureHandler(error -> failure = error),
+            services,
+            fault -> restoreFault = fault);
     running.watchReads(
         read ->
             outsideRead.compareAndSet(
@@ -105,6 +112,21 @@ final class TestNode implements AutoCloseable {
     AssertionError first = outsideRead.get();
     if (first != null) {
       throw new AssertionError(first.getMessage(), first);
+    }
+  }
+
+  /** Returns how the service has failed to replace its state with a peer's snapshot, if it has. */
+  Optional<String> restoreFault() {
+    return Optional.ofNullable(restoreFault);
+  }
+
+  /** Restores snapshots into a used instance, with the records of this node, which has stopped. */
+  Optional<String> checkUsedInstance() {
+    try {
+      return new RestoreChecks(services, settings.getInt(Setting.SESSION_WINDOW))
+          .ofJournal(Path.of(settings.get(Setting.DIR)));
+    } catch (JournalException | SnapshotException e) {
+      return Optional.empty(); // a test may damage or delete a node's files
     }
   }
 

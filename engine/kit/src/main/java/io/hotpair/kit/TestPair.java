@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -65,8 +66,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * }</pre>
  *
  * <p>Each test gets a new pair, and begins once there is a primary and a hot standby. The test
- * fails if a node stops because the service threw an exception or is not deterministic. To use a
- * pair without JUnit's extensions, call {@link #start} and {@link #close}.
+ * fails if a node stops because the service threw an exception or is not deterministic. It also
+ * fails if {@code readSnapshot} keeps part of an instance's earlier state. To use a pair without
+ * JUnit's extensions, call {@link #start} and {@link #close}.
  *
  * <p>The node ids are 0 and 1. Not thread-safe.
  */
@@ -156,7 +158,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
       runConcurrently(starts);
       awaitHot();
     } catch (RuntimeException | Error e) {
-      close();
+      stop(false);
       throw e;
     }
     return this;
@@ -557,9 +559,19 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     return node;
   }
 
-  /** Stops the pair, and deletes its files unless {@link Setting#DIR} was set. */
+  /**
+   * Stops the pair, and deletes its files unless {@link Setting#DIR} was set. Before that, further
+   * instances replay the test's operations, and read snapshots while they have another state.
+   *
+   * @throws AssertionError if {@code readSnapshot} keeps part of an instance's earlier state
+   */
   @Override
   public void close() {
+    stop(watchdog != null);
+  }
+
+  private void stop(boolean checksRestores) {
+    int longest = checksRestores ? Math.max(0, watchdog.view().primaryId()) : 0;
     CloseHelper.quietCloseAll(resources);
     resources.clear();
     CloseHelper.quietClose(client);
@@ -568,12 +580,23 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     Stream.of(nodes).filter(Objects::nonNull).forEach(TestNode::end);
     try {
       CloseHelper.closeAll(nodes[0], nodes[1], watchdog);
+      if (checksRestores) {
+        requireStateIsReplaced(nodes[longest]);
+      }
     } finally {
       watchdog = null;
       if (ownDirectory != null) {
         IoUtil.delete(ownDirectory.toFile(), true);
         ownDirectory = null;
       }
+    }
+  }
+
+  private void requireStateIsReplaced(TestNode source) {
+    Optional<String> fault =
+        nodes[0].restoreFault().or(nodes[1]::restoreFault).or(source::checkUsedInstance);
+    if (fault.isPresent()) {
+      throw new AssertionError(fault.get());
     }
   }
 
@@ -589,12 +612,10 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
    */
   @Override
   public void afterEach(ExtensionContext context) {
-    try {
+    try (TestPair closing = this) {
       if (watchdog != null) {
-        requireNoFailure();
+        closing.requireNoFailure();
       }
-    } finally {
-      close();
     }
   }
 }

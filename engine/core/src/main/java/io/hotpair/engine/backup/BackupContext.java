@@ -4,6 +4,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.internal.status.NodePosition;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +33,7 @@ public final class BackupContext {
 
   // Tests replace these.
   DiskHook diskHook = DiskHook.NONE;
+  Clock clock = Clock.systemUTC();
   Function<Path, Optional<NodePosition>> positions = NodePosition::ofRunningNode;
 
   /** Creates a context without a source or a target. */

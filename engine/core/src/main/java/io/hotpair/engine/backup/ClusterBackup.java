@@ -97,11 +97,13 @@ final class ClusterBackup implements AutoCloseable {
       SourceNode node = new SourceNode(settings, context.positions);
       BackupManifest before = current == null ? empty(node) : current;
       requireContinuation(node, before);
-      // The host's clock is never used. Without the cluster's time, nothing counts as old.
+      // Without the cluster's time, nothing counts as old.
       Instant currentAt = node.currentAt();
       Instant start = currentAt == null ? Instant.EPOCH : currentAt;
       long startNs = System.nanoTime();
-      store.deleteUnlisted(start);
+      // No single clock deletes (E2).
+      Instant agreed = Collections.min(List.of(start, context.clock.instant()));
+      store.deleteUnlisted(agreed);
       Increment increment = new Increment(node, store, before, throttle, corruptSnapshots);
       if (!increment.copy(isHurried, it -> !skipsSnapshots || isWorthCopying(it, before, start))) {
         continue;
@@ -110,7 +112,7 @@ final class ClusterBackup implements AutoCloseable {
       node.requireNotRestarted();
       BackupManifest after = increment.manifest();
       if (after.lastSequence() > 0) {
-        current = withoutExpired(after, start, increment.firstRetainedOutput());
+        current = withoutExpired(after, agreed, increment.firstRetainedOutput());
         store.commit(current, start.plusNanos(System.nanoTime() - startNs));
         warnOfGaps(before, after);
       }

@@ -185,14 +185,12 @@ final class Increment {
   /**
    * Returns whether an output was produced by a committed record that the backup covers. After a
    * power failure, the output log may end with outputs of discarded records (O4). It may also end
-   * with outputs that a skipped call published before it threw. The node does not count those, but
-   * it counts what the same record's other calls have published.
+   * with outputs of a callback that never returned (O10). The node counts neither.
    */
   private boolean isCommitted(OutputRecord output) {
-    return output.madeBy() <= last
-        && output.epoch() == epochs.epochOf(output.madeBy())
-        && (output.position() <= node.outputs()
-            || skips.rows().stream().noneMatch(skip -> skip.sequence() == output.madeBy()));
+    return output.position() <= node.outputs()
+        && output.madeBy() <= last
+        && output.epoch() == epochs.epochOf(output.madeBy());
   }
 
   /** Copies the snapshots that may be the only record of a skip, and are therefore not optional. */

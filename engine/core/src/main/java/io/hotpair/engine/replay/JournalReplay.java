@@ -11,6 +11,7 @@ import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.ServiceBuffer;
 import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.engine.kernel.state.StateRestorer;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.OutputRecord;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -152,7 +154,7 @@ public final class JournalReplay implements AutoCloseable {
       player.apply(state);
     } else {
       state.leaveOut(player.operation());
-      replacement.restore(state);
+      context.restorer.restore(replacement, state);
     }
     if (record.kind() == RecordKind.OPERATION) {
       operations++;
@@ -433,6 +435,7 @@ public final class JournalReplay implements AutoCloseable {
     private Path directory;
     private Path archive;
     private ReplicatedService service;
+    private StateRestorer restorer = StateRestorer.IN_PLACE;
     private int sessionWindow = DEFAULT_SESSION_WINDOW;
     private long fromSequence = 1;
     private long toSequence = Long.MAX_VALUE;
@@ -510,6 +513,17 @@ public final class JournalReplay implements AutoCloseable {
      */
     public Context service(ReplicatedService value) {
       service = value;
+      return this;
+    }
+
+    /**
+     * Lets the replay replace its service. Early releases stored a skip as a snapshot, which the
+     * replay reads when it reaches that record. By default, the running instance reads it.
+     *
+     * @param value returns a new instance, which takes the place of the previous one.
+     */
+    public Context successors(Supplier<ReplicatedService> value) {
+      restorer = StateRestorer.intoNew(value);
       return this;
     }
 

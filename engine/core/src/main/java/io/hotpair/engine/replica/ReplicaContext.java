@@ -16,6 +16,7 @@ import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
 import io.hotpair.engine.internal.threads.Pulse;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
+import io.hotpair.engine.kernel.state.StateRestorer;
 import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
 import java.io.IOException;
@@ -50,6 +51,9 @@ public final class ReplicaContext {
 
   /** Receives the service after its {@code onStart}, and before it has any state. */
   Consumer<ReplicatedService> onServiceStarted = started -> {};
+
+  /** Reads a peer's snapshot into the state. {@link #conclude} chooses one, unless a test has. */
+  StateRestorer restorer;
 
   private HostProcess process;
   private boolean isDriven;
@@ -105,6 +109,9 @@ public final class ReplicaContext {
    * second instance to take snapshots. On request ({@link #warmUpGenerator}, or {@code
    * hotpair.warm.up = full}), the warm-up runs two more instances for a while. Without a factory,
    * the replica takes no snapshots and does not warm up the service.
+   *
+   * <p>The replica keeps its serving instance until it is closed, so your application may hold it.
+   * A peer's snapshot is read into that instance: see {@link ReplicatedService#readSnapshot}.
    *
    * @param value returns a new, empty instance on every call. Instances must not share mutable
    *     state. The launch calls the factory twice, and fails if it gets the same instance both
@@ -314,10 +321,18 @@ public final class ReplicaContext {
     StageObserver stages = service instanceof StageObserver own ? own : StageObserver.NONE;
     List<String> fed = new ArrayList<>(feeding.keySet());
     settings.outgoingLinks().forEach(it -> fed.add(LinkHolds.nameOf(it.stream(), it.cluster())));
+    if (restorer == null) {
+      restorer = serviceFactory == null ? StateRestorer.IN_PLACE : serviceFactory.restorer();
+    }
+    Supplier<ReplicatedService> serving = () -> service;
+    if (serviceFactory != null) {
+      serving = serviceFactory::serving;
+      service = null; // a replaced instance must not stay in the heap
+    }
     plan =
         new ReplicaPlan(
             read,
-            new ReplicaPlan.Application(service, serviceFactory, stages, clock, links, fed),
+            new ReplicaPlan.Application(serving, serviceFactory, stages, clock, links, fed),
             new ReplicaPlan.Threading(process, isDriven, threadFactory, idleStrategy),
             profile,
             eventLog);

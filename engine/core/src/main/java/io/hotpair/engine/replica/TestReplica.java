@@ -4,9 +4,12 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.WarmUpMode;
 import io.hotpair.engine.events.Notice;
 import io.hotpair.engine.internal.host.HostProcess;
+import io.hotpair.engine.internal.snapshot.RestoreChecks;
+import io.hotpair.engine.service.ReplicatedService;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
@@ -43,6 +46,20 @@ public final class TestReplica implements AutoCloseable {
       host.close();
       throw e;
     }
+  }
+
+  /**
+   * Starts a replica that compares its instance with a new one whenever it has read a peer's
+   * snapshot.
+   *
+   * @param services returns a new, empty instance on every call.
+   * @param onFault receives the cause of a difference, on a background thread.
+   */
+  public static TestReplica checkingRestores(
+      ReplicaContext context, Supplier<ReplicatedService> services, Consumer<String> onFault) {
+    int window = context.settings.getInt(Setting.SESSION_WINDOW);
+    context.restorer = new RestoreChecks(services, window).ofCatchUps(onFault);
+    return new TestReplica(context);
   }
 
   /** Returns the underlying replica, which is closed together with this object. */

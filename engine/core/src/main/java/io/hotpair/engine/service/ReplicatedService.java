@@ -237,6 +237,11 @@ public interface ReplicatedService {
   /**
    * Replaces the whole state with a snapshot that {@link #writeSnapshot} wrote.
    *
+   * <p><b>Clear all state first, because the instance need not be new.</b> An embedded replica that
+   * catches up reads its peer's snapshot into its running instance. {@code hotpair node} uses a new
+   * instance instead. {@code hotpair check}, the test kit, the drill and the simulator fail a
+   * service that keeps part of its earlier state.
+   *
    * @param input supplies the frames in the order in which they were written.
    * @throws IllegalArgumentException if the frames are not a snapshot of this service. The message
    *     should give the reason.

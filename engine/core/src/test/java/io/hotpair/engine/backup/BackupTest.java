@@ -16,8 +16,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 class BackupTest extends BackupFixture {
@@ -33,7 +37,8 @@ class BackupTest extends BackupFixture {
   void shouldCopyOnlyCommittedRecordsAndTheirOutputs() {
     node.runTo(30).snapshot().runTo(40).snapshot().appendUncommitted();
     BackupContext context = node.backupContext(backup);
-    context.positions = path -> Optional.of(new NodePosition(35, 0, FakeNode.timeOf(35)));
+    context.positions =
+        path -> Optional.of(new NodePosition(35, node.outputs.lastSequence(), FakeNode.timeOf(35)));
 
     assertEquals(ranges(1, 35), FakeNode.run(context).restorable());
 
@@ -348,6 +353,33 @@ class BackupTest extends BackupFixture {
 
     assertEquals(ranges(1, 20), Backup.restorable(backup));
     assertEquals(FakeNode.timeOf(10), LastBackup.read(node.directory).orElseThrow().time());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"40, 0, 1", "0, 40, 1", "40, 40, 20"})
+  void shouldExpireHistoryOnlyIfTheClusterAndTheHostAgree(
+      int clusterDays, int hostDays, long firstRestorable) {
+    node.runTo(10).snapshot().backUp(backup);
+    BackupContext context =
+        node.runTo(20).snapshot().backupContext(backup).keep(Duration.ofDays(30));
+    context.positions = node.currentAfter(Duration.ofDays(clusterDays));
+    context.clock =
+        Clock.fixed(FakeNode.timeOf(20).plus(Duration.ofDays(hostDays)), ZoneOffset.UTC);
+
+    assertEquals(ranges(firstRestorable, 20), FakeNode.run(context).restorable());
+  }
+
+  @Test
+  void shouldCopyNoOutputThatTheNodeDoesNotCount() {
+    // A fixed build has applied record 10 without the output that the earlier build left in the
+    // log.
+    BackupContext context = node.runTo(10).backupContext(backup);
+    context.positions = path -> Optional.of(new NodePosition(10, 6, FakeNode.timeOf(10)));
+
+    FakeNode.run(context);
+
+    assertEquals(7, node.outputs.lastSequence());
+    assertEquals(6, Restore.run(from(backup).node(in(newDirectory()))).clusters().get(0).outputs());
   }
 
   @Test

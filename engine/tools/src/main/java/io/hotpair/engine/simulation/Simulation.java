@@ -12,6 +12,7 @@ import io.hotpair.engine.lab.simulator.service.UserService;
 import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -101,7 +102,8 @@ public final class Simulation {
    * reached.
    *
    * @throws AssertionError if an invariant is violated. The message contains the seed, the
-   *     invariant, the minimized faults and operations, and the last events.
+   *     invariant, the minimized faults and operations, and the last events. Also thrown if {@code
+   *     readSnapshot} keeps part of an instance's earlier state.
    * @throws IllegalStateException if the supplier returns the same instance twice.
    */
   public void run() {
@@ -109,6 +111,10 @@ public final class Simulation {
     factory.launch(null); // Otherwise a singleton would be reported as a failed simulation run.
     factory.discardServing();
     UserService userService = new UserService(factory, new UserOperations(operations, ""));
+    Optional<String> fault = userService.checkUsedInstance();
+    if (fault.isPresent()) {
+      throw new AssertionError(fault.get());
+    }
     SimulationOptions options = SimulationOptions.of(nodes, userService);
     SeedRange range = new SeedRange(from, seeds, 1, false);
     for (long seed = from; seed < from + range.count(); seed++) {

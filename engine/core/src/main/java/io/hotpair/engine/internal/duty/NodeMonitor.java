@@ -78,6 +78,7 @@ public final class NodeMonitor {
   void onDuty(Registration registration, long nowNs) {
     ReplicaProtocol protocol = node.protocol();
     counters.role(protocol.role(), protocol.view());
+    long applied = node.applied(); // first, so that a backup finds these records' outputs counted
     counters.state(node);
     node.sharedRole().progress(protocol.committed(), isMemberSilent(protocol, nowNs));
     upkeep.show(counters);
@@ -91,10 +92,7 @@ public final class NodeMonitor {
     counters.cluster(membersSilentNs(protocol, nowNs), protocol.announced(), clocks.offsetNs());
     counters.primarySilent(protocol.primarySilentNs(nowNs));
     counters.progress(
-        journal.lastSequence(),
-        protocol.committed(),
-        node.applied(),
-        protocol.watchdogSilentNs(nowNs));
+        journal.lastSequence(), protocol.committed(), applied, protocol.watchdogSilentNs(nowNs));
     // Others only seem silent during this node's own pause, which has a notice of its own.
     resumedNs = nowNs - lastDutyNs >= PAUSE_NS ? nowNs : resumedNs;
     lastDutyNs = nowNs;

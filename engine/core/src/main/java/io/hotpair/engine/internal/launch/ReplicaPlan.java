@@ -22,17 +22,22 @@ public record ReplicaPlan(
   /**
    * The code that the replica runs, and its links to other components.
    *
+   * @param serving returns the serving instance. Do not keep it, because a catch-up may replace it.
    * @param factory creates further instances of the service, or is null.
    * @param clock timestamps the operations, or is null if the host's clock does.
    * @param feeding the names of the links that read this service's streams.
    */
   public record Application(
-      ReplicatedService service,
+      Supplier<ReplicatedService> serving,
       CheckedServiceFactory factory,
       StageObserver stages,
       EpochNanoClock clock,
       List<Link> links,
-      List<String> feeding) {}
+      List<String> feeding) {
+    public ReplicatedService service() {
+      return serving.get();
+    }
+  }
 
   /** The source of a link: a component's name, its stream, and the settings of its clients. */
   public record Link(String component, String stream, Settings settings) {}

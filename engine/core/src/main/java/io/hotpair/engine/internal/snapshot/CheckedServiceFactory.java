@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.kernel.state.StateRestorer;
 import io.hotpair.engine.service.ReplicatedService;
 import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
@@ -22,7 +23,7 @@ public final class CheckedServiceFactory implements Supplier<ReplicatedService> 
   private final Supplier<ReplicatedService> factory;
   private final Deque<WeakReference<ReplicatedService>> recent = new ArrayDeque<>();
   private final SharedStateCheck sharedState = new SharedStateCheck();
-  private ReplicatedService serving;
+  private volatile ReplicatedService serving;
   private final AtomicBoolean ownsServing = new AtomicBoolean();
   private long initialBytes;
   private Throwable probeFailure;
@@ -103,6 +104,26 @@ public final class CheckedServiceFactory implements Supplier<ReplicatedService> 
     if (ownsServing.getAndSet(false)) {
       ServiceInstances.discard(serving);
     }
+  }
+
+  /** Returns the serving instance, or null while it is being replaced. */
+  public ReplicatedService serving() {
+    return serving;
+  }
+
+  /** Returns how the replica reads a peer's snapshot (S8). Call this after {@link #launch}. */
+  public StateRestorer restorer() {
+    return factory instanceof OwnedServices && ownsServing.get()
+        ? StateRestorer.intoNew(this::replaceServing)
+        : StateRestorer.IN_PLACE;
+  }
+
+  private ReplicatedService replaceServing() {
+    discardServing();
+    serving = null; // the heap need not have room for both instances
+    serving = get();
+    ownsServing.set(true);
+    return serving;
   }
 
   private void probe() {

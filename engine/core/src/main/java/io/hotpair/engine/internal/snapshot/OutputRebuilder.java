@@ -38,7 +38,7 @@ public final class OutputRebuilder {
         if (snapshot.outputs() <= last) {
           shadow.restore(snapshot, Pacer.none());
         } else {
-          advance(shadow, snapshot);
+          advance(shadow, snapshot, services);
         }
       }
     } catch (RuntimeException e) {
@@ -64,13 +64,14 @@ public final class OutputRebuilder {
     return chain;
   }
 
-  private void advance(ShadowState shadow, SnapshotFile snapshot) {
+  private void advance(
+      ShadowState shadow, SnapshotFile snapshot, Supplier<ReplicatedService> services) {
     if (shadow.sequence() + 1 < journal.firstSequence()) {
       throw new SnapshotException("their records are pruned");
     }
     shadow.replay(journal, snapshot.sequence() - 1);
     if (snapshot.replacesLastRecord(shadow.state())) {
-      shadow.restore(snapshot, Pacer.none());
+      shadow.restoreIntoNew(snapshot, services);
     } else {
       shadow.replay(journal, snapshot.sequence());
     }

@@ -14,13 +14,14 @@ import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.sbe.RecordKind;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /**
  * A second instance of the replicated state, which is advanced by replaying the journal. Not
  * thread-safe.
  */
 final class ShadowState implements AutoCloseable {
-  private final ReplicatedService service;
+  private ReplicatedService service;
   private final ReplicatedState state;
 
   private final RecordPlayer player = new RecordPlayer();
@@ -53,6 +54,17 @@ final class ShadowState implements AutoCloseable {
     epochs = snapshot.header().epochs().copy();
     sequence = snapshot.sequence();
     timestampNs = snapshot.header().timestampNs();
+  }
+
+  /** Discards the instance, and restores a snapshot into a new one (S8). */
+  void restoreIntoNew(SnapshotFile snapshot, Supplier<ReplicatedService> services) {
+    state.replaceService(
+        () -> {
+          close();
+          service = services.get();
+          return service;
+        });
+    restore(snapshot, Pacer.none());
   }
 
   /**
@@ -143,6 +155,9 @@ final class ShadowState implements AutoCloseable {
 
   @Override
   public void close() {
-    ServiceInstances.discard(service);
+    if (service != null) {
+      ServiceInstances.discard(service);
+      service = null;
+    }
   }
 }

@@ -173,7 +173,8 @@ public final class SnapshotFile implements StateSnapshot {
               + Long.toHexString(state.digest())
               + " instead of "
               + Long.toHexString(header.digest())
-              + ": the service does not restore what it wrote. Fix the service, or delete the"
+              + ": the service does not restore what it wrote, or readSnapshot keeps part of the"
+              + " instance's earlier state. Fix the service, or delete the"
               + " snapshot if the journal still has all records",
           null);
     }

@@ -29,7 +29,7 @@ public final class NodeOutputs implements Agent {
   private final OutputSender sender;
   private final SegmentedJournal log;
   private final NanoClock clock;
-  private final EpochClock wallClock;
+  private final EpochClock retentionClock;
   private final Agent toucher;
   private final PeriodicForce force;
   private final OutputRetention retention;
@@ -48,7 +48,8 @@ public final class NodeOutputs implements Agent {
     holds = ports.holds();
     StoragePlan plan = files.plan;
     clock = files.port.clock();
-    wallClock = files.port.wallClock();
+    retentionClock =
+        new RetentionClock(node::appliedTimestampNs, files.port.wallClock(), files.port.ageClock());
     nextUpkeepNs = clock.nanoTime();
     health = files.health;
     retention =
@@ -76,7 +77,7 @@ public final class NodeOutputs implements Agent {
   }
 
   private void prune() {
-    long nowMs = wallClock.time();
+    long nowMs = retentionClock.time();
     if (!retention.isDue(log, nowMs)) {
       return;
     }

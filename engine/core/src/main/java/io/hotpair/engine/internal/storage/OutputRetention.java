@@ -54,7 +54,7 @@ final class OutputRetention {
    * Deletes the segments that exceed a limit.
    *
    * @param heldFrom the first position that is still needed. It is kept regardless of the limits.
-   * @param nowMs the wall-clock time.
+   * @param nowMs the time of a {@link RetentionClock}.
    */
   void run(SegmentedJournal log, long heldFrom, long nowMs) {
     checkedBytes = log.appendedBytes();

@@ -36,7 +36,7 @@ public record StoragePlan(
         settings.pipeline.configuration().sessionWindow(),
         settings.snapshots,
         OutputLimits.of(settings.all),
-        plan.application().service()::name,
+        () -> plan.application().service().name(),
         plan.application().factory(),
         AdapterLog.of(plan.log()),
         settings.pipeline.capacities());

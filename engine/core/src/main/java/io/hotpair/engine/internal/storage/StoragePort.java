@@ -23,6 +23,11 @@ public interface StoragePort {
 
   EpochClock wallClock();
 
+  /** Returns a monotonic clock that runs at the rate of {@link #wallClock}. */
+  default NanoClock ageClock() {
+    return clock();
+  }
+
   /** Creates the pacer that limits the snapshot thread to a share of one core. */
   Pacer pacer(int percent);
 

@@ -79,7 +79,7 @@ final class ScratchCluster implements AutoCloseable {
         new ReplicaPlan(
             new ReplicaSettings(own, Host.of(own)),
             new ReplicaPlan.Application(
-                service, null, StageObserver.NONE, null, List.of(), List.of()),
+                () -> service, null, StageObserver.NONE, null, List.of(), List.of()),
             new ReplicaPlan.Threading(null, false, THREADS, null),
             LaunchProfile.SCRATCH,
             log);

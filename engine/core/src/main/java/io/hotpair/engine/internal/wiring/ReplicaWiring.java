@@ -59,6 +59,7 @@ import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
 import io.hotpair.engine.pipeline.NamedIngress;
 import io.hotpair.engine.protocol.View;
+import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.session.SessionName;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.transport.channel.Topology;
@@ -100,6 +101,7 @@ public final class ReplicaWiring {
   private final LinkHolds holds;
   private final NodeSetup.OutputPorts outputPorts;
   private final Node node;
+  private final Class<? extends ReplicatedService> serviceClass;
   private StoredViewFile viewFile;
   private DeletedFiles deleted;
   private StallMonitor stalls;
@@ -120,6 +122,7 @@ public final class ReplicaWiring {
     this.resources = resources;
     this.failure = failure;
     settings = plan.settings();
+    serviceClass = plan.application().service().getClass();
     process = plan.threading().process();
     log = plan.log();
     DriverLaunch launch = process == null ? opened(new DriverLaunch(this::launchDriver)) : null;
@@ -288,8 +291,7 @@ public final class ReplicaWiring {
 
   /** Writes the file through which the operator's commands find this replica. */
   public void showToTools() {
-    ServiceBuild service =
-        ServiceBuild.of(plan.application().service().getClass(), node.applicable().service());
+    ServiceBuild service = ServiceBuild.of(serviceClass, node.applicable().service());
     probe.watch(
         opened(ProcessFile.write(settings.all, name(), service, driver.directory(), group(), log)));
   }

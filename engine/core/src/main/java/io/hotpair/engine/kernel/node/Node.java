@@ -32,6 +32,7 @@ import io.hotpair.engine.kernel.outputs.OutputLog;
 import io.hotpair.engine.kernel.outputs.OutputSender;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
+import io.hotpair.engine.kernel.state.StateRestorer;
 import io.hotpair.engine.kernel.state.StateSnapshot;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -502,6 +503,16 @@ public final class Node implements AutoCloseable {
    */
   public OutputSender outputs() {
     return outputs;
+  }
+
+  /** See {@link ApplyStage#restoreWith}. */
+  public void restoreWith(StateRestorer restorer) {
+    applyStage.restoreWith(restorer);
+  }
+
+  /** Returns the timestamp of the last applied record, or 0 if there is none. Thread-safe. */
+  public long appliedTimestampNs() {
+    return applyStage.sharedTimestampNs();
   }
 
   /** Returns the sequence of the last applied record. Thread-safe. */

@@ -18,9 +18,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * node's output log only after the snapshot is installed, so a catch-up that ends earlier leaves no
  * trace there (J1).
  *
- * <p>The first copy is the last output that the node already has. If the two match, all earlier
- * outputs match too, because the same record produced both. Otherwise the node copies everything
- * that the primary has. Use this class on one thread at a time.
+ * <p>The first copy is an output that the node already has: the first one of its last record, whose
+ * callback may never have returned (O10). If the two match, all earlier outputs match too, because
+ * the same record produced both. Otherwise the node copies everything that the primary has. Use
+ * this class on one thread at a time.
  */
 public final class CopiedOutputs {
   private final Journal own;
@@ -62,10 +63,40 @@ public final class CopiedOutputs {
   public void begin() {
     long overlap = Math.min(own.lastSequence(), target);
     if (has(own, overlap) && !has(copies, copies.firstSequence())) {
-      writer.restartAfter(overlap - 1);
+      writer.restartAfter(firstOfSameRecord(overlap) - 1);
       start = Start.OWN_LOG;
     } else {
       start = continuesOwn() ? Start.OWN_LOG : Start.UNKNOWN;
+    }
+  }
+
+  /** Takes growing steps back, because one record can have very many outputs. */
+  private long firstOfSameRecord(long position) {
+    long record = recordOf(position);
+    long first = position;
+    for (long step = 1; step > 0 && record != 0; ) {
+      if (recordOf(first - step) == record) {
+        first -= step;
+        step *= 2;
+      } else {
+        step /= 2;
+      }
+    }
+    return first;
+  }
+
+  /**
+   * Returns the record that has produced one of the node's own outputs, or 0 if that is unknown.
+   */
+  private long recordOf(long position) {
+    if (!has(own, position)) {
+      return 0;
+    }
+    try (JournalCursor cursor = own.cursor(position)) {
+      return cursor.next() ? cursor.output(output).madeBy() : 0;
+    } catch (JournalException | IllegalArgumentException e) {
+      requireLost(position, e);
+      return 0;
     }
   }
 
@@ -147,8 +178,7 @@ public final class CopiedOutputs {
     OutputWriter log = writerOf(own);
     if (continuesOwn()) {
       // Writing an interrupted installation's outputs again would need more room than was checked.
-      long overlap = Math.min(own.lastSequence(), target);
-      own.cut(isSameInBoth(overlap) ? overlap : copies.firstSequence());
+      own.cut(lastCommon());
     } else {
       log.restartAfter(copies.firstSequence() - 1);
     }
@@ -171,6 +201,24 @@ public final class CopiedOutputs {
     Invariants.check(own.lastSequence() == target, "the output log reaches an installed snapshot");
   }
 
+  /** Returns the last output before the two logs differ or end. Their first copy must match. */
+  private long lastCommon() {
+    long overlap = Math.min(own.lastSequence(), target);
+    long same = Math.max(copies.firstSequence(), firstOfSameRecord(overlap));
+    if (!isSameInBoth(same)) {
+      return copies.firstSequence();
+    }
+    try (JournalCursor mine = own.cursor(same + 1);
+        JournalCursor copy = copies.cursor(same + 1)) {
+      while (mine.next() && copy.next() && bytesOf(mine).equals(bytesOf(copy))) {
+        same++;
+      }
+    } catch (JournalException | IllegalArgumentException e) {
+      requireLost(same + 1, e);
+    }
+    return same;
+  }
+
   private boolean continuesOwn() {
     return isSameInBoth(copies.firstSequence());
   }
@@ -183,12 +231,16 @@ public final class CopiedOutputs {
         JournalCursor copy = copies.cursor(position)) {
       return mine.next() && copy.next() && bytesOf(mine).equals(bytesOf(copy));
     } catch (JournalException | IllegalArgumentException e) {
-      // Retention may have just deleted the output. A temporary error must not cost any outputs.
-      if (!has(own, position)
-          || (e instanceof JournalException failure && failure.isCorruption())) {
-        return false;
-      }
-      throw e;
+      requireLost(position, e);
+      return false;
+    }
+  }
+
+  /** Retention may have just deleted the output. A temporary error must not cost any outputs. */
+  private void requireLost(long position, RuntimeException failure) {
+    if (has(own, position)
+        && !(failure instanceof JournalException known && known.isCorruption())) {
+      throw failure;
     }
   }
 

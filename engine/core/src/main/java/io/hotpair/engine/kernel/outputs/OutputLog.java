@@ -16,7 +16,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Stores a service's outputs in a separate journal, so that subscribers can request what they have
  * missed (O4).
  *
- * <p>The outputs of one duty cycle are collected in a pack, which {@link #flush} appends.
+ * <p>The outputs of one duty cycle are collected in a pack, which {@link #flush} appends. A full
+ * pack or a long output reaches the journal earlier, while its callback may still throw. The
+ * journal can therefore end with outputs that never existed, also after a restart. Readers must
+ * stop at {@link #end}, which only {@link #flush} advances (O10).
  *
  * <p>After a restart, replay produces the same outputs again, and each one is compared with the
  * log. A difference is possible after a power failure. The log is then truncated at the first
@@ -32,6 +35,9 @@ public final class OutputLog {
   private final UnsafeBuffer made = new UnsafeBuffer(0, 0);
   private JournalCursor former;
   private volatile long end;
+
+  /** The position of the state's last output, whose callback may still be running. */
+  private long added;
 
   /**
    * Creates a log on a journal that holds only outputs. The caller remains responsible for closing
@@ -62,6 +68,7 @@ public final class OutputLog {
     if (position > journal.lastSequence()) {
       writer.restartAfter(position);
     }
+    added = position;
     end = position;
   }
 
@@ -85,31 +92,29 @@ public final class OutputLog {
   void append(OutputRecord output) {
     long position = output.position();
     if (position <= journal.lastSequence()) {
-      Invariants.check(position == end + 1, "replay reproduces the outputs in order");
+      Invariants.check(position == added + 1, "replay reproduces the outputs in order");
       if (isKnown(output)) {
-        end = position;
+        added = position;
         return;
       }
       dropFrom(position);
     }
     assert position == writer.last() + 1 : "the output log has no gaps";
     writer.append(output);
-    if (writer.isFlushed()) {
-      end = position;
-    }
+    added = position;
   }
 
   /** Returns whether every added output is in the log. */
   boolean isFlushed() {
-    return writer.isFlushed();
+    return added == end;
   }
 
-  /** Appends the collected outputs. */
+  /** Appends the collected outputs, and lets readers see them. No callback may be under way. */
   void flush() {
-    if (!writer.isFlushed()) {
+    if (!isFlushed()) {
       writer.flush();
-      assert writer.last() >= end : "the log's end rises between restores";
-      end = writer.last();
+      assert added > end : "the log's end rises between restores";
+      end = added;
     }
   }
 
@@ -191,7 +196,7 @@ public final class OutputLog {
 
   /**
    * Returns the position of the last output produced since startup. Later outputs in the log may
-   * still turn out to belong to a different history. Thread-safe.
+   * belong to a different history, or to a callback that has not returned. Thread-safe.
    */
   public long end() {
     return end;

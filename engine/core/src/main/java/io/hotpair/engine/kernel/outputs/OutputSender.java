@@ -458,6 +458,11 @@ public final class OutputSender {
     return said.get();
   }
 
+  /** Returns the position up to which subscribers and peers can read the log. Thread-safe. */
+  public long readable() {
+    return log == null ? 0 : log.end();
+  }
+
   /** Returns the number of subscribers that were not refused. Thread-safe. */
   public int following() {
     return following;

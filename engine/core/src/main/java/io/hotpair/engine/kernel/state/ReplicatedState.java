@@ -16,6 +16,7 @@ import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.journal.record.SkipTable;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.sbe.SessionOpenedDecoder;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
@@ -30,7 +31,6 @@ public final class ReplicatedState implements ServiceContext {
   /** The highest version of Hotpair's rules that this build can apply. */
   public static final int RULES = 11;
 
-  private final ReplicatedService service;
   private final ServiceCalls calls;
   private final AnswerOutput output;
   private final int window;
@@ -45,6 +45,14 @@ public final class ReplicatedState implements ServiceContext {
   private final OperationChecksums.Calculator checksum = new OperationChecksums.Calculator();
   private final ReplyBudget replies;
   private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
+
+  /** Null only between two instances, or if the factory has failed there. */
+  private ReplicatedService service;
+
+  /** The service version that this instance has been told. */
+  private int instanceVersion;
+
+  private boolean hasDeclaredOutputs;
   private boolean areBuffersClean;
   private OutputStreams outputs;
   private volatile RuleVersions rules = RuleVersions.FIRST;
@@ -68,17 +76,42 @@ public final class ReplicatedState implements ServiceContext {
       ReplicatedService service, AnswerOutput output, int window, Capacities capacities) {
     this.capacities = capacities;
     closed = new ClosedSessions(capacities.get(Capacity.CLOSED_SESSIONS));
-    this.service = service;
     calls = new ServiceCalls(service, hostFailure);
     this.output = output;
     this.window = window;
     names = new SessionNames(output);
     senders = new ServiceSessions(sessions, calls, output);
     replies = new ReplyBudget(sessions.values(), names, capacities);
-    service.onStart(this);
+    start(service);
+  }
+
+  private void start(ReplicatedService instance) {
+    service = instance;
+    calls.service(instance);
+    instanceVersion = RuleVersions.FIRST.service();
+    hasDeclaredOutputs = false;
+    instance.onStart(this);
     if (outputs != null) {
       outputs.buffer().keepAsTemplate();
     }
+  }
+
+  /**
+   * Starts a new instance in the place of the current one (S8). The state is then unusable until
+   * {@link #readSnapshot} has returned.
+   *
+   * @param successor runs while this state refers to no instance, so that the heap need not have
+   *     room for both.
+   */
+  public void replaceService(Supplier<ReplicatedService> successor) {
+    service = null;
+    calls.service(null);
+    clear();
+    if (outputs != null) {
+      outputs.enable(false); // as for the first instance
+      outputs.buffer().reset();
+    }
+    start(successor.get());
   }
 
   /**
@@ -391,8 +424,9 @@ public final class ReplicatedState implements ServiceContext {
               + applicable
               + "; run the newer build on this node");
     }
-    if (next.service() != rules.service()) {
+    if (next.service() != instanceVersion) {
       calls.onRulesVersion(next.service());
+      instanceVersion = next.service();
     }
     rules = next;
     areBuffersClean = RulesFeature.BUFFERS_ARE_CLEAN.isIn(next);
@@ -431,7 +465,7 @@ public final class ReplicatedState implements ServiceContext {
    * records have the same digest, provided that the service is deterministic. Does not allocate.
    */
   public long digest() {
-    return digest.with(service.digest());
+    return digest.with(service == null ? 0 : service.digest());
   }
 
   /** Returns the digest that would result from skipping the next record. Changes nothing. */
@@ -461,6 +495,14 @@ public final class ReplicatedState implements ServiceContext {
    *     unusable until another snapshot has been read.
    */
   public void readSnapshot(SnapshotInput snapshot) {
+    clear();
+    StateSnapshotReader reader =
+        new StateSnapshotReader(sessions, names, timers, digest, closed, outputs, window);
+    onRules(reader.read(snapshot));
+    calls.readSnapshot(snapshot);
+  }
+
+  private void clear() {
     lastSender = null;
     sessions.clear();
     names.clear();
@@ -470,10 +512,6 @@ public final class ReplicatedState implements ServiceContext {
     if (outputs != null) {
       outputs.clear();
     }
-    StateSnapshotReader reader =
-        new StateSnapshotReader(sessions, names, timers, digest, closed, outputs, window);
-    onRules(reader.read(snapshot));
-    calls.readSnapshot(snapshot);
   }
 
   /** Returns a count that rises while the service reads a snapshot. Thread-safe. */
@@ -532,13 +570,19 @@ public final class ReplicatedState implements ServiceContext {
 
   @Override
   public Outputs outputs(String... streams) {
-    if (outputs != null) {
+    if (hasDeclaredOutputs) {
       throw new IllegalStateException("a service may declare its outputs only once, in onStart");
     }
-    outputs =
-        new OutputStreams(
-            output, digest, hostFailure, capacities.get(Capacity.MARK_INTERVAL), streams);
-    updateOutputsEnabled();
+    hasDeclaredOutputs = true;
+    if (outputs == null) {
+      outputs =
+          new OutputStreams(
+              output, digest, hostFailure, capacities.get(Capacity.MARK_INTERVAL), streams);
+      updateOutputsEnabled();
+    } else if (!outputs.names().equals(List.of(streams))) {
+      throw new IllegalStateException(
+          "every instance of a service must declare the same streams: " + outputs.names());
+    }
     return outputs;
   }
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Not thread-safe.
  */
 final class ServiceCalls {
-  private final ReplicatedService service;
+  private ReplicatedService service;
   private final HostFailure hostFailure;
   private final ServiceInput input = new ServiceInput();
   private final ServiceBuffer answer;
@@ -69,6 +69,11 @@ final class ServiceCalls {
     this.service = service;
     this.hostFailure = hostFailure;
     answer = ServiceBuffer.forAnswers(hostFailure::record);
+  }
+
+  /** Directs all calls to another instance. There are no calls while it is null. */
+  void service(@Nullable ReplicatedService instance) {
+    service = instance;
   }
 
   void onInvalidLength(Consumer<String> listener) {

@@ -16,6 +16,7 @@ import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.record.OutputRecord;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
@@ -70,6 +71,33 @@ class CopiedOutputsTest {
   @AfterEach
   void close() {
     CloseHelper.closeAll(own, copies);
+  }
+
+  @Test
+  void shouldReplaceTheOutputsOfAFailedCallbackWhoseLastOneMatches() {
+    for (long number = 1; number <= 20; number++) {
+      OutputRecord output = ofOneRecordFrom15(number, number == 17 ? 9 : Long.BYTES);
+      own.append(output.encode(), 0, output.recordLength());
+    }
+    copy.begin();
+    assertEquals(14, copy.position());
+    for (long number = 15; number <= TARGET; number++) {
+      OutputRecord output = ofOneRecordFrom15(number, Long.BYTES);
+      copy.onOutput(output.encode(), 0, output.recordLength());
+    }
+
+    assertTrue(copy.tryComplete());
+    copy.install(Long.MAX_VALUE, () -> {});
+
+    assertEquals(1, own.firstSequence());
+    try (JournalCursor cursor = own.cursor(17)) {
+      assertTrue(cursor.next());
+      assertEquals(Long.BYTES, cursor.output(new OutputRecord()).length());
+    }
+  }
+
+  private static OutputRecord ofOneRecordFrom15(long number, int length) {
+    return OutputRecords.output(number, 3, 3, length).causedBy(3, Math.min(number, 15), 1);
   }
 
   private void beginWithOwn(long last, long epoch) {

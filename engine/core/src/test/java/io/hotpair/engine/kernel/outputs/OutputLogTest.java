@@ -61,7 +61,13 @@ class OutputLogTest {
     open();
   }
 
+  /** Publishes outputs from a callback that returns. */
   private void make(long from, long to, long epoch) {
+    publish(from, to, epoch);
+    log.flush();
+  }
+
+  private void publish(long from, long to, long epoch) {
     for (long number = from; number <= to; number++) {
       UnsafeBuffer record = OutputRecords.record(number, epoch, epoch);
       log.append(new OutputRecord().wrap(record, 0, record.capacity()));
@@ -85,6 +91,20 @@ class OutputLogTest {
     make(11, 25, 3);
     assertEquals(25, log.end());
     assertEquals(25, journal.lastSequence());
+  }
+
+  @Test
+  void shouldHideTheOutputsOfACallbackThatHasNotReturned() {
+    make(1, 4, 3);
+    publish(5, 7, 3);
+    assertEquals(7, journal.lastSequence());
+    assertEquals(4, log.end());
+
+    restart();
+    make(1, 4, 3);
+    publish(5, 7, 3);
+    assertEquals(4, log.end(), "the replay's callback may throw again");
+    assertFalse(log.isFlushed());
   }
 
   @Test
@@ -206,7 +226,7 @@ class OutputLogTest {
   @Test
   void shouldCountAPackedOutputOnlyOnceItIsInTheLog() {
     log.isPacking(true);
-    make(1, 5, 3);
+    publish(1, 5, 3);
     assertFalse(log.isFlushed());
     assertEquals(0, log.end());
 

@@ -3,13 +3,16 @@ package io.hotpair.engine.lab.check;
 import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.flow.SentOperation;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
+import io.hotpair.engine.internal.snapshot.UsedInstanceCheck;
 import io.hotpair.engine.lab.harness.ChildProcess;
 import io.hotpair.engine.lab.harness.JavaCommand;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.loading.FrameWriter;
 import io.hotpair.engine.process.loading.ServiceKind;
 import io.hotpair.engine.process.standalone.CallbackCoverage;
+import io.hotpair.engine.process.standalone.OperationsRun;
 import io.hotpair.engine.process.standalone.SenderSessions;
 import io.hotpair.engine.process.standalone.ServiceRun;
 import io.hotpair.engine.process.standalone.StateWatch;
@@ -41,6 +44,7 @@ public final class DeterminismCheck {
    */
   private static final int MORE_RUNS = 3;
 
+  private static final long MAX_BYTES_IN_MEMORY = 32 << 20;
   private static final String ROW = "%-40s %s%n";
 
   private final ServiceKind service;
@@ -58,6 +62,10 @@ public final class DeterminismCheck {
   private final Set<String> warnings = new LinkedHashSet<>();
   private boolean hasQueries;
   private long count;
+
+  /** The number of leading operations that the check of a used instance holds in memory. */
+  private long countInMemory;
+
   private Path first;
   private Trial.Upgrade upgrade = Trial.Upgrade.NONE;
   private int tried;
@@ -119,6 +127,7 @@ public final class DeterminismCheck {
     SplittableRandom random = new SplittableRandom(0);
     try (FrameWriter file = new FrameWriter(Files.newOutputStream(operations));
         FrameWriter shortFile = new FrameWriter(Files.newOutputStream(shortOperations))) {
+      long bytes = 0;
       int length = source.next(buffer, 0);
       for (; length != OperationSource.END; length = source.next(buffer, 0)) {
         if (Thread.interrupted()) {
@@ -133,6 +142,10 @@ public final class DeterminismCheck {
             0,
             count % 2 == 0 || length < 2 ? length : random.nextInt(1, length));
         count++;
+        bytes += length;
+        if (count <= UsedInstanceCheck.MAX_OPERATIONS && bytes <= MAX_BYTES_IN_MEMORY) {
+          countInMemory = count;
+        }
       }
     }
   }
@@ -149,6 +162,7 @@ public final class DeterminismCheck {
     if (hasQueries) {
       compare(Variation.QUERIES);
     }
+    tryUsedInstance();
     if (mistakes == 0) {
       tryShortOperations();
     }
@@ -204,6 +218,29 @@ public final class DeterminismCheck {
     compare(Variation.ofSnapshotAt(upgrade));
     runBaseline(new Trial.Upgrade(from, true));
     compare(Variation.ofSnapshotAt(upgrade));
+  }
+
+  private void tryUsedInstance() {
+    String name = "a snapshot into a used instance";
+    if (different > 0 || mistakes > 0) {
+      return; // the findings above could be the cause
+    }
+    List<SentOperation> sent;
+    try (OperationSource source =
+        FlowSources.open(FlowKind.RECORDED, Optional.of(operations), 0, countInMemory)) {
+      sent = SentOperation.allOf(source);
+    }
+    Optional<String> fault =
+        UsedInstanceCheck.run(
+            () -> new OperationsRun(service.newService(), service.link(), start, sent),
+            hasSnapshots);
+    tried++;
+    out.printf(ROW, name, fault.isEmpty() ? "the same" : "DIFFERENT");
+    if (fault.isPresent()) {
+      different++;
+      out.println("  " + fault.get());
+    }
+    out.flush();
   }
 
   private void reportMistake(String name, Path trace) throws IOException {

@@ -24,6 +24,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicLong;
@@ -166,6 +167,11 @@ public final class SimulateCommand extends Subcommand {
     long total = runs.values().stream().mapToLong(count -> count).sum();
     printf("total: %d runs (%s), %d failed%n", total, byKind, failed);
     UserService user = batches.get(0).options().userService();
+    Optional<String> fault = user.isPresent() ? user.checkUsedInstance() : Optional.empty();
+    if (fault.isPresent()) {
+      printLine("FAILED: " + fault.get());
+      return 1;
+    }
     if (user.isPresent() && failed == 0) {
       printf("the longest run applied your first %d operations%n", user.operations().reached());
       user.operations().warnings().forEach(this::printLine);

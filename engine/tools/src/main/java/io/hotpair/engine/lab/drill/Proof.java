@@ -2,6 +2,7 @@ package io.hotpair.engine.lab.drill;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.SystemSettings;
+import io.hotpair.engine.internal.snapshot.RestoreChecks;
 import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.lab.drill.proof.AccountsProof;
 import io.hotpair.engine.lab.drill.proof.AnswerLog;
@@ -154,6 +155,11 @@ final class Proof {
               + ". Run it with --set hotpair.retention=keep");
     }
     journals.put(site.component(), journal.reader());
+    // The drill's nodes read a peer's snapshot only into a new instance, unlike embedded ones (S8).
+    new RestoreChecks(
+            kindOf(site.component())::newService, site.settings().getInt(Setting.SESSION_WINDOW))
+        .ofJournal(journal.reader(), journal.snapshot().orElse(null))
+        .ifPresent(fault -> troubles.add(site.prefix() + fault));
     List<OutputSink> published =
         sinksFor(site.component(), component == system.entry() ? outputs : null);
     components.add(

@@ -4,6 +4,7 @@ import io.hotpair.engine.command.OneLineErrors;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
+import io.hotpair.engine.internal.snapshot.OwnedServices;
 import io.hotpair.engine.internal.storage.RepairNeededException;
 import io.hotpair.engine.kernel.node.DivergentHistoryException;
 import io.hotpair.engine.kernel.node.membership.ReplacedProcessException;
@@ -85,7 +86,7 @@ final class ServingNode {
     ReplicaContext context =
         new ReplicaContext()
             .settings(settings)
-            .serviceFactory(service::newService)
+            .serviceFactory(new OwnedServices(service::newService))
             .warmUpGenerator(service.warmUpGenerator(settings))
             .eventLog(log.events())
             .host(host)

@@ -10,7 +10,6 @@ import io.hotpair.engine.replay.ReplayOutput;
 import io.hotpair.engine.replay.ReplaySession;
 import io.hotpair.engine.replay.ReplayStart;
 import io.hotpair.engine.service.Operation;
-import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.JournalException;
 import org.agrona.DirectBuffer;
 
@@ -39,13 +38,13 @@ final class Audit implements ReplayListener {
     this.trail = trail;
   }
 
-  void run(ReplicatedService service, ProgressBar bar) {
+  void run(ReplayedService service, ProgressBar bar) {
     ReplayStart start = source.startFor(selection.sinceNs);
     JournalReplay.Context context =
-        new JournalReplay.Context()
+        service
+            .newContext()
             .directory(source.directory())
             .archive(source.archive())
-            .service(service)
             .snapshot(start)
             .listener(this);
     try (JournalReplay opened = JournalReplay.open(context);

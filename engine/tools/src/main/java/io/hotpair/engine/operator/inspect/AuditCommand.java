@@ -1,9 +1,7 @@
 package io.hotpair.engine.operator.inspect;
 
-import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.internal.text.TextEncoding;
 import io.hotpair.engine.process.loading.ServiceKind;
-import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.session.SessionName;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,8 +51,8 @@ final class AuditCommand extends Tool.OfNode {
     }
     AuditSource source = AuditSource.of(directory, archive);
     AuditTrail trail = new AuditTrail(kind.newCodec(), format, lines);
-    try {
-      return ServiceInstances.use(kind.newService(), instance -> audit(source, instance, trail));
+    try (ReplayedService instance = new ReplayedService(kind)) {
+      return audit(source, instance, trail);
     } catch (Lines.ClosedException e) {
       printError(
           spec.qualifiedName()
@@ -74,8 +72,8 @@ final class AuditCommand extends Tool.OfNode {
         "give --owner or --no-owner, not both");
   }
 
-  private int audit(AuditSource source, ReplicatedService instance, AuditTrail trail) {
-    JournalService.require(directory, instance.name());
+  private int audit(AuditSource source, ReplayedService instance, AuditTrail trail) {
+    JournalService.require(directory, instance.current().name());
     try (ProgressBar bar = progressOf(directory)) {
       new Audit(source, selection, trail).run(instance, bar);
     }

@@ -1,6 +1,5 @@
 package io.hotpair.engine.operator.inspect;
 
-import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.internal.text.ServiceCodec;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.orderbook.OrderBookService;
@@ -155,16 +154,17 @@ final class ReplayCommand extends Tool.OfNode {
   int run(Lines lines) {
     check(service.choice());
     byte[] asked = query == null ? null : query.read();
-    return ServiceInstances.use(
-        service.choiceFor(directory).newService(), instance -> replay(instance, asked, lines));
+    try (ReplayedService instance = new ReplayedService(service.choiceFor(directory))) {
+      return replay(instance, asked, lines);
+    }
   }
 
-  private int replay(ReplicatedService instance, byte[] asked, Lines lines) {
+  private int replay(ReplayedService instance, byte[] asked, Lines lines) {
     JournalReplay.Context context =
-        new JournalReplay.Context()
+        instance
+            .newContext()
             .directory(directory)
             .archive(archive)
-            .service(instance)
             .toSequence(toSequence())
             .untilNs(untilNs())
             .snapshot(snapshot())
@@ -179,11 +179,11 @@ final class ReplayCommand extends Tool.OfNode {
       Optional<QueryOption.Response> response =
           Optional.ofNullable(asked).map(bytes -> QueryOption.ask(replay, bytes));
       if (isJson) {
-        Json summary = summaryJson(replay, instance, seconds);
+        Json summary = summaryJson(replay, instance.current(), seconds);
         response.ifPresent(found -> found.addTo(summary));
         lines.print(summary);
       } else {
-        summaryText(replay, instance, seconds, lines);
+        summaryText(replay, instance.current(), seconds, lines);
         response.ifPresent(found -> found.print(lines));
       }
     }

@@ -1,11 +1,9 @@
 package io.hotpair.engine.operator.inspect;
 
-import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.process.loading.ServiceKind;
 import io.hotpair.engine.replay.JournalReplay;
 import io.hotpair.engine.replay.ReplayListener;
 import io.hotpair.engine.service.Operation;
-import io.hotpair.engine.service.ReplicatedService;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
@@ -24,7 +22,7 @@ record ReplayDiff(Path left, Path right, ServiceKind service) {
     private final ExpandableArrayBuffer answer = new ExpandableArrayBuffer();
     private final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
     private final JournalReplay replay;
-    private final ReplicatedService instance = service.newService();
+    private final ReplayedService instance = new ReplayedService(service);
     private String outcome = "";
     private int answerLength;
     private int operationLength;
@@ -32,9 +30,7 @@ record ReplayDiff(Path left, Path right, ServiceKind service) {
     private long clientSequence;
 
     Side(Path directory) {
-      replay =
-          JournalReplay.open(
-              new JournalReplay.Context().directory(directory).service(instance).listener(this));
+      replay = JournalReplay.open(instance.newContext().directory(directory).listener(this));
     }
 
     boolean step() {
@@ -99,7 +95,7 @@ record ReplayDiff(Path left, Path right, ServiceKind service) {
 
     @Override
     public void close() {
-      ServiceInstances.discard(instance);
+      instance.close();
       replay.close();
     }
   }

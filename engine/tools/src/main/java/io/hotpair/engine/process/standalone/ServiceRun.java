@@ -217,4 +217,8 @@ public final class ServiceRun {
     sessions.readSnapshot(input);
     state.readSnapshot(input);
   }
+
+  ReplicatedState state() {
+    return state;
+  }
 }

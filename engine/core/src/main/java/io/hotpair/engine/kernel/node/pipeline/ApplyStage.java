@@ -21,12 +21,14 @@ import io.hotpair.engine.kernel.state.Baseline;
 import io.hotpair.engine.kernel.state.RecordPlayer;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
+import io.hotpair.engine.kernel.state.StateRestorer;
 import io.hotpair.engine.kernel.state.StateSnapshot;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.record.RunCursor;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.sbe.SessionOpenedDecoder;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The last pipeline stage. It applies committed records in order and sends the answers. Runs on the
@@ -61,6 +63,8 @@ public final class ApplyStage {
   /** Separate from {@link #digests}, where they would displace digests that a peer can compare. */
   private final DigestLog requestedDigests = new DigestLog(1);
 
+  private final AtomicLong sharedTimestampNs = new AtomicLong();
+  private StateRestorer restorer = StateRestorer.IN_PLACE;
   private volatile long digestRequestedFrom;
   private volatile StateSnapshot installing;
   private volatile boolean isRestored;
@@ -200,6 +204,7 @@ public final class ApplyStage {
   private void logOutputs() {
     egress.logOutputs();
     appliedRecord.set(lastApplied);
+    sharedTimestampNs.lazySet(timestampNs);
   }
 
   private void onSlot(RingSlot slot) {
@@ -220,9 +225,10 @@ public final class ApplyStage {
         installing = null;
         restoring = next;
         isRestored = false;
+        StateRestorer chosen = lastApplied == 0 ? StateRestorer.IN_PLACE : restorer;
         transfers.restore(
             () -> {
-              next.restore(state);
+              chosen.restore(next, state);
               isRestored = true;
             });
       }
@@ -279,6 +285,12 @@ public final class ApplyStage {
     lastApplied = snapshot.header().sequence();
     appliedRecord.set(lastApplied);
     timestampNs = snapshot.header().timestampNs();
+    sharedTimestampNs.lazySet(timestampNs);
+  }
+
+  /** Sets how a used instance gets a peer's snapshot. Call this before the node's threads start. */
+  public void restoreWith(StateRestorer value) {
+    restorer = value;
   }
 
   /** Sets the snapshot for the next SNAPSHOT slot. Call this before publishing that slot. */
@@ -357,6 +369,11 @@ public final class ApplyStage {
   /** Returns the timestamp of the last applied record. Call this on the apply thread. */
   public long timestampNs() {
     return timestampNs;
+  }
+
+  /** Returns {@link #timestampNs} as of the last duty cycle. Thread-safe. */
+  public long sharedTimestampNs() {
+    return sharedTimestampNs.get();
   }
 
   /** Returns the sequence of the last applied record, or 0 if there is none. Thread-safe. */

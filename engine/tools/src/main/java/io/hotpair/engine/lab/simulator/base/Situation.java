@@ -13,6 +13,8 @@ public enum Situation {
   APPEND_DURING_FSYNC("a log grows during its background fsync"),
   RECORD_AHEAD_OF_FSYNC("a node appends a record that the primary is still fsyncing"),
   SNAPSHOT_INSTALLED("a joining replica installs the primary's snapshot"),
+  INSTANCE_REPLACED("a node replaces its service instance for the primary's snapshot"),
+  USED_INSTANCE_RESTORED("an embedded replica reads the primary's snapshot into a used instance"),
   SNAPSHOT_PROOF_FAILED("a snapshot fails its proof"),
   REPAIR_FROM_PEER("a node with corrupt files repairs itself from its peer"),
   JOURNAL_SET_ASIDE("a node sets an abandoned history aside"),

@@ -103,6 +103,7 @@ final class NodeProcess {
                 trace,
                 new NodeClocks(timestamps, this::readClock)),
             setup);
+    pipeline.restoreWith(node.services().restorer());
     storage.start(pipeline, setup.outputs());
     node.points().requireAlive();
     node.points().disarm();

@@ -1,6 +1,9 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.state.StateRestorer;
 import io.hotpair.engine.lab.simulator.base.SimClock;
+import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.plan.InjectedBug;
@@ -27,12 +30,48 @@ final class NodeServices {
   /** Creates the instance that a process serves with. */
   ReplicatedService newLiveService() {
     live = newOwnService(this::onAppliedLive);
+    live.onPublished(() -> check(this::requireOutputsHidden));
+    live.onUsedRestore(
+        isEmbedded() ? () -> sim.reach(Situation.USED_INSTANCE_RESTORED) : this::failUsedRestore);
     return withUserService(live);
+  }
+
+  /** Half of the nodes run as in an application, and the others as in {@code hotpair node}. */
+  private boolean isEmbedded() {
+    return (sim.seed() + node.id()) % 2 == 0;
+  }
+
+  StateRestorer restorer() {
+    return isEmbedded() ? StateRestorer.IN_PLACE : StateRestorer.intoNew(this::newSuccessor);
+  }
+
+  private ReplicatedService newSuccessor() {
+    sim.reach(Situation.INSTANCE_REPLACED);
+    return newLiveService();
+  }
+
+  private void failUsedRestore() {
+    sim.fail(
+        new Violation(
+            "snapshots-enter-new-instances", node.name() + " restores into a used instance"));
+  }
+
+  /** Other threads may read the log while a callback runs, and the callback may still throw. */
+  private void requireOutputsHidden() {
+    Node running = node.pipeline();
+    long position = running.replicated().outputStreams().position();
+    if (Math.max(running.outputs().readable(), running.outputs().said()) >= position) {
+      throw new Violation(
+          "outputs-follow-their-callback",
+          node.name() + " offers output " + position + ", whose callback has not returned");
+    }
   }
 
   /** Creates an instance for snapshots, or for an operator's command. */
   ReplicatedService newBackgroundService() {
-    return withUserService(newOwnService(this::onApplied));
+    SimService own = newOwnService(this::onApplied);
+    own.onUsedRestore(this::failUsedRestore);
+    return withUserService(own);
   }
 
   private SimService newOwnService(SimService.Observer observer) {

@@ -45,9 +45,24 @@ final class RetentionChecks {
     long bytes = log.length(log.first(), log.last()) + limits.segmentBytes();
     if (ageMs <= limits.maxAgeMs() && bytes <= limits.maxBytes()) {
       failForOutput(sim, node, upTo + ", which is within the limits of its log");
+    } else if (bytes <= limits.maxBytes() && !isOldInReplicatedTime(sim, node, upTo)) {
+      sim.fail(
+          new Violation(
+              "no-single-clock-deletes",
+              node.name() + " prunes output " + upTo + ", which is old only by its own clock"));
     } else if (upTo > node.pipeline().outputs().said()) {
       failForOutput(sim, node, upTo + ", which its replay has not reached");
     }
+  }
+
+  /**
+   * The replicated time cannot have advanced beyond the last timestamp by more than the run has
+   * lasted (E2). Wrong clocks are off by seconds or days.
+   */
+  private static boolean isOldInReplicatedTime(SimRun sim, SimNode node, long position) {
+    long latestNs = node.pipeline().appliedTimestampNs() + sim.nowNs() + sim.nowNs() / 100;
+    long ageNs = latestNs - node.disk().outputs().output(position).timestampNs();
+    return TimeUnit.NANOSECONDS.toMillis(ageNs) >= sim.parameters().storage().outputs().maxAgeMs();
   }
 
   /** Checks that a joining node gives up only outputs that a primary no longer has (J1). */

@@ -333,6 +333,10 @@ public final class SimRun {
     return capacities;
   }
 
+  long seed() {
+    return seed;
+  }
+
   public Reached reached() {
     return reached;
   }

@@ -105,6 +105,11 @@ final class SimStorage implements StoragePort {
     return () -> TimeUnit.NANOSECONDS.toMillis(node.wallNs());
   }
 
+  @Override
+  public NanoClock ageClock() {
+    return node::monotonicNs;
+  }
+
   /** A pacer would sleep in real time. */
   @Override
   public Pacer pacer(int percent) {

@@ -97,6 +97,8 @@ public final class SimService implements ReplicatedService {
   private final boolean hasOutputs;
   private final long[] registers = new long[KEYS];
   private final long[] deadlines = new long[KEYS];
+  private Runnable onPublished = () -> {};
+  private Runnable onUsedRestore = () -> {};
   private ServiceContext context;
   private Outputs outputs;
   private long hash;
@@ -176,7 +178,7 @@ public final class SimService implements ReplicatedService {
     long value = operation.buffer().getLong(operation.offset() + 24, ByteOrder.LITTLE_ENDIAN);
     if (key == POISON && !poisonLaterCall(operation, value)) {
       observer.onApplied(operation, hash);
-      throw new Poisoned();
+      throw poisoned();
     }
     if (key == REJECTED) {
       observer.onApplied(operation, hash);
@@ -218,6 +220,7 @@ public final class SimService implements ReplicatedService {
       long owner =
           isLinked ? 0 : operation.buffer().getLong(operation.offset(), ByteOrder.LITTLE_ENDIAN);
       outputs.toOwner(owner, Long.BYTES);
+      onPublished.run();
     }
     answer.putLong(0, count, ByteOrder.LITTLE_ENDIAN);
     answer.putLong(8, hash, ByteOrder.LITTLE_ENDIAN);
@@ -227,6 +230,26 @@ public final class SimService implements ReplicatedService {
       return value % 2 == 0 ? MAX_ANSWER_LENGTH + 1 : -1;
     }
     return value % 59 == 1 ? LONGEST_ANSWER : 3 * Long.BYTES;
+  }
+
+  /** Publishes outputs that no history has, and that are too long to wait in a pack (O10). */
+  private Poisoned poisoned() {
+    for (int i = 0; hasOutputs && i < Math.floorMod(hash, 4); i++) {
+      outputs.buffer().putLong(0, ~hash);
+      outputs.toStream(1, i == 1 ? Long.BYTES : LARGE_LENGTH);
+      onPublished.run();
+    }
+    return new Poisoned();
+  }
+
+  /** Sets what runs inside a callback, after it has published outputs. */
+  public void onPublished(Runnable action) {
+    onPublished = action;
+  }
+
+  /** Sets what runs if this instance reads a snapshot while it has a state. */
+  public void onUsedRestore(Runnable action) {
+    onUsedRestore = action;
   }
 
   /** Makes a timer or the end of the session throw. Returns false if the operation must throw. */
@@ -245,7 +268,7 @@ public final class SimService implements ReplicatedService {
     time(event.timestampNs());
     hash = Mix.of(Mix.of(hash, event.kind().ordinal()), event.id());
     if (hash % 3 == 0) {
-      throw new Poisoned();
+      throw poisoned();
     }
   }
 
@@ -361,7 +384,7 @@ public final class SimService implements ReplicatedService {
   public void onTimer(long correlationId, long nowNs) {
     time(nowNs);
     if (correlationId == SimTimers.POISONED) {
-      throw new Poisoned();
+      throw poisoned();
     }
     if (correlationId <= 0) {
       int index = (int) -correlationId;
@@ -393,7 +416,7 @@ public final class SimService implements ReplicatedService {
   @Override
   public void onSessionClose(long sessionId, long nowNs, CloseReason reason) {
     if (sessionId == poisonedSession) {
-      throw new Poisoned();
+      throw poisoned();
     }
     onSessionClose(sessionId, nowNs);
     addSender(sessionId);
@@ -454,6 +477,9 @@ public final class SimService implements ReplicatedService {
 
   @Override
   public void readSnapshot(SnapshotInput input) {
+    if (timestampNs != 0) {
+      onUsedRestore.run();
+    }
     input.poll(this::onFrame);
     digestsToFullHeap = isFillingHeap ? 2 : 0; // the restore itself reads the first
   }

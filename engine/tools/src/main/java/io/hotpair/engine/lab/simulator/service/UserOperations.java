@@ -56,6 +56,10 @@ public final class UserOperations {
     return operations.stream().anyMatch(each -> !each.queries().isEmpty());
   }
 
+  List<SentOperation> all() {
+    return operations;
+  }
+
   String link() {
     return link;
   }

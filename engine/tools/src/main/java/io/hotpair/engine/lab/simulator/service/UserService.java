@@ -1,11 +1,14 @@
 package io.hotpair.engine.lab.simulator.service;
 
 import io.hotpair.engine.internal.snapshot.ServiceInstances;
+import io.hotpair.engine.internal.snapshot.UsedInstanceCheck;
 import io.hotpair.engine.lab.simulator.base.Mix;
+import io.hotpair.engine.process.standalone.OperationsRun;
 import io.hotpair.engine.service.ReplicatedService;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -64,6 +67,18 @@ public record UserService(
       return latest;
     }
     return seed % 4 == 1 ? Math.max(1, latest - 1) : 1;
+  }
+
+  /**
+   * Restores snapshots into an instance that has another state (S8), which a simulation run does
+   * only by chance. Returns the fault, if there is one.
+   */
+  public Optional<String> checkUsedInstance() {
+    return UsedInstanceCheck.run(
+        () ->
+            new OperationsRun(
+                services.get(), operations.link(), operations.start(), operations.all()),
+        true);
   }
 
   ReplicatedService create() {
