@@ -153,9 +153,18 @@ public final class SnapshotManager {
    * the snapshot eventually becomes urgent, which keeps the journal bounded.
    */
   private boolean isUrgent() {
+    return havePassed(factor.getAsInt());
+  }
+
+  /** Returns whether a hot standby's next snapshot would be overdue, whatever the node's role. */
+  public boolean isOverdue() {
+    return havePassed(OVERDUE_INTERVALS);
+  }
+
+  private boolean havePassed(int intervals) {
     long bytes = source.journal().appendedBytes() - lastBytes;
     long elapsedNs = clock.nanoTime() - lastNs;
-    return schedule.isDue(target() - lastSequence, bytes, elapsedNs, factor.getAsInt());
+    return schedule.isDue(target() - lastSequence, bytes, elapsedNs, intervals);
   }
 
   /**

@@ -17,9 +17,9 @@ import io.hotpair.engine.internal.snapshot.SnapshotProof;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
 import io.hotpair.engine.internal.threads.Pulse;
-import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.journal.Journal;
@@ -170,7 +170,7 @@ public final class NodeSnapshots implements AutoCloseable {
             snapshotter,
             new Retention(store, journal, settings.keep(), () -> heldFrom(node), pacer, events),
             settings.schedule(),
-            () -> factor(node.sharedRole().role()),
+            () -> factor(node.sharedRole()),
             events,
             clock);
   }
@@ -182,11 +182,13 @@ public final class NodeSnapshots implements AutoCloseable {
     return Math.max(node.heldFrom(), journal.lastSequence() - settings.holdRecords());
   }
 
-  private int factor(NodeRole role) {
-    return switch (role) {
+  private int factor(SharedRole shared) {
+    return switch (shared.role()) {
       case HOT, OBSERVER -> 1;
       case PRIMARY -> settings.primaryFactor();
-      case RECOVERING, CATCHING_UP -> 0;
+      // A joining replica puts its catch-up first, but may never be admitted (L3, X3).
+      case CATCHING_UP -> shared.isInactive() || keeper.isOverdue() ? 1 : 0;
+      case RECOVERING -> 0;
     };
   }
 
