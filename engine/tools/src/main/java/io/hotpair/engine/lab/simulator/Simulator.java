@@ -12,7 +12,9 @@ import io.hotpair.engine.lab.simulator.plan.RunKind;
 import io.hotpair.engine.lab.simulator.plan.RunLimits;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.lab.simulator.plan.SimulationOptions;
+import io.hotpair.engine.lab.simulator.scripts.BusyUpgrade;
 import io.hotpair.engine.lab.simulator.scripts.LateIncidents;
+import io.hotpair.engine.lab.simulator.scripts.LongJoin;
 import io.hotpair.engine.lab.simulator.scripts.LongLife;
 import io.hotpair.engine.lab.simulator.scripts.PermanentFaults;
 import io.hotpair.engine.lab.simulator.scripts.QuietHours;
@@ -212,6 +214,8 @@ public final class Simulator {
     if (sites != null) {
       sites.switchWithoutFaults();
     }
+    LongJoin.sometimes(sim, sim.newRandom());
+    BusyUpgrade.sometimes(sim, sim.newRandom());
     QuietHours.run(sim, sim.newRandom());
     new LateIncidents(sim, sim.newRandom()).run();
   }

@@ -16,6 +16,13 @@ public enum Situation {
   INSTANCE_REPLACED("a node replaces its service instance for the primary's snapshot"),
   USED_INSTANCE_RESTORED("an embedded replica reads the primary's snapshot into a used instance"),
   SNAPSHOT_PROOF_FAILED("a snapshot fails its proof"),
+  PROOF_FAILED_AFTER_PASS(
+      "a proof fails when the node has already stored snapshots on its strength"),
+  PROOF_OF_NEXT_VERSION("one launch proves a second service version"),
+  UPGRADE_DURING_SNAPSHOT("the service version rises while a snapshot is taken"),
+  LAST_SNAPSHOT("a node stores a snapshot at its shutdown"),
+  SNAPSHOT_OF_JOINER("a joining replica takes a snapshot"),
+  SNAPSHOT_OF_INACTIVE_NODE("a node of the inactive site takes a snapshot"),
   REPAIR_FROM_PEER("a node with corrupt files repairs itself from its peer"),
   JOURNAL_SET_ASIDE("a node sets an abandoned history aside"),
   SKIP("an operator skips a call that throws"),

@@ -168,7 +168,8 @@ final class NodeProcess {
     }
     // A shutdown waits for the background threads.
     boolean isShutdownNear = cyclesToShutdown > 0 && !node.isInFsync();
-    if (isShutdownNear && --cyclesToShutdown == 0 && sim.faults().isInjecting()) {
+    boolean mayShutDown = sim.faults().isInjecting() || sim.faults().isHealed();
+    if (isShutdownNear && --cyclesToShutdown == 0 && mayShutDown) {
       sim.event(node.name(), "shuts down");
       sim.checks().afterStep(node);
       storage.takeLastSnapshot(pipeline);

@@ -342,14 +342,14 @@ public final class SimNode {
   }
 
   /** Restarts the process with the newer build, unless it already has that build. */
-  void upgrade() {
+  public void upgrade() {
     if (services.upgrade() && isUp) {
       crash(false, random.about(sim.parameters().meanDownNs()));
     }
   }
 
   /** Shuts the process down cleanly, after its next duty cycle. */
-  void shutDown() {
+  public void shutDown() {
     if (isUp) {
       process.shutDownAfter(1);
     }
@@ -372,6 +372,11 @@ public final class SimNode {
     threads.slowDown(operationNs, outputTurnNs);
   }
 
+  /** Pauses the snapshot thread, at most until {@link #repair} is called. */
+  public void pauseSnapshots(long forNs) {
+    threads.pauseSnapshots(sim.nowNs(), forNs);
+  }
+
   public void hang(Hang thread) {
     threads.hang(thread);
   }
@@ -386,6 +391,9 @@ public final class SimNode {
    * build, so that the rolling upgrade can complete.
    */
   void heal() {
+    if (isUp) {
+      process.shutDownAfter(0); // cancels a shutdown
+    }
     if (sim.parameters().has(Fault.UPGRADE)) {
       upgrade();
     }

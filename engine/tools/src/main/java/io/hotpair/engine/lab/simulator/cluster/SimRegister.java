@@ -126,6 +126,7 @@ public final class SimRegister implements Register {
       return false;
     }
     points.awaitFsync();
+    DiskBounds.onRegisterWrite(sim, next, former, metadata);
     sim.checks().onRegister(next);
     SiteChecks.onView(sim, read(), metadata.siteState(), next, metadata.siteState());
     lastEntry = entry;
@@ -165,6 +166,10 @@ public final class SimRegister implements Register {
     points.awaitFsync();
     if (view.version() > 0) {
       sim.checks().onRegister(view);
+    }
+    DiskBounds.onRegisterWrite(sim, view, former, nextMetadata);
+    if (view.isForced() && view.version() == view.epoch()) {
+      SiteChecks.onPromotion(sim, view, nextMetadata.siteState(), nextClusterId);
     }
     if (nextId == id) {
       SiteChecks.onView(sim, read(), metadata.siteState(), view, nextMetadata.siteState());
@@ -214,6 +219,7 @@ public final class SimRegister implements Register {
   @Override
   public void keep(ClusterMetadata next) {
     points.awaitFsync();
+    DiskBounds.onRegisterWrite(sim, read(), entry.former(), next);
     onMetadata.on(metadata, next, null);
     metadata = injector.stored(next);
     points.pass();

@@ -23,7 +23,7 @@ import org.agrona.concurrent.NanoClock;
 /** The {@link StoragePort} of one launch of a simulated node. */
 final class SimStorage implements StoragePort {
   /** Storage tasks have intervals of seconds, and a whole run lasts about one. */
-  private static final int CLOCK_RATE = 50;
+  static final int CLOCK_RATE = 50;
 
   private final SimRun sim;
   private final SimNode node;
@@ -55,13 +55,31 @@ final class SimStorage implements StoragePort {
     this.search = search;
     disk = node.disk();
     files =
-        new SimFileAccess(
-            disk.files(), node.points(), this::fails, this::freeBytes, this::onRemoved);
+        new SimFileAccess(disk.files(), node.points(), this::fails, this::freeBytes, new OfFiles());
   }
 
   private void onRemoved(Path path) {
     if (!path.endsWith(SnapshotManager.REQUEST_NAME)) {
       RestartCheck.run(sim, node, "removing the name " + path.getFileName());
+    }
+  }
+
+  private final class OfFiles implements SimFileAccess.Listener {
+    @Override
+    public void onOpened(Path file) {
+      proofs.onOpened(file);
+    }
+
+    @Override
+    public void onRenamed(Path from, Path to) {
+      proofs.onRenamed(from, to);
+      onRemoved(from);
+    }
+
+    @Override
+    public void onDeleted(Path path) {
+      proofs.onDeleted(path);
+      onRemoved(path);
     }
   }
 
@@ -178,7 +196,7 @@ final class SimStorage implements StoragePort {
 
     @Override
     public void onPruning(long upTo) {
-      proofs.requirePass("prunes its journal");
+      proofs.onPruning("prunes its journal");
       sim.checks().afterStep(node); // the history must see each committed record
     }
 

@@ -5,6 +5,7 @@ import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.record.OutputRecord;
+import io.hotpair.journal.record.SkipTable;
 
 /** The invariants of a node's snapshots and output log. */
 final class StorageChecks {
@@ -59,8 +60,27 @@ final class StorageChecks {
     }
   }
 
-  /** Checks every output that a node would serve, because subscribers read only some of them. */
+  /** Checks what a node has stored, in a cluster that has recovered. */
   static void atEnd(SimRun sim, SimNode node) {
+    SiteChecks.atEnd(sim, node);
+    checkSkips(sim, node);
+    checkOutputs(sim, node);
+  }
+
+  /** Checks that a node could replay its journal, because it has a member's skips (R4, S7). */
+  private static void checkSkips(SimRun sim, SimNode node) {
+    SimNode member = sim.processOf(sim.watchdog().view().members().get(0));
+    for (SkipTable.Skip skip : member.journal().skips().within(node.journal().epochs()).rows()) {
+      if (skip.sequence() >= node.disk().first()
+          && skip.sequence() <= node.pipeline().applied()
+          && !node.journal().skips().contains(skip.epoch(), skip.sequence(), skip.call())) {
+        throw new Violation("skips-keep-their-effect", node.name() + " has not stored " + skip);
+      }
+    }
+  }
+
+  /** Checks every output that a node would serve, because subscribers read only some of them. */
+  private static void checkOutputs(SimRun sim, SimNode node) {
     if (!sim.parameters().deployment().hasOutputs()) {
       return;
     }

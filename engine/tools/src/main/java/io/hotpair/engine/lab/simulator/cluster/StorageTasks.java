@@ -21,6 +21,7 @@ import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.lab.simulator.plan.StorageParameters;
+import io.hotpair.engine.lab.simulator.service.CombinedService;
 import io.hotpair.engine.lab.simulator.service.SimService;
 import io.hotpair.engine.lab.simulator.storage.SimFiles;
 import io.hotpair.engine.service.ReplicatedService;
@@ -42,15 +43,21 @@ final class StorageTasks {
   private final SimStorage port;
   private final StoragePlan plan;
   private final ProofChecks proofs;
+  private final DiskBounds bounds;
   private NodeStorage files;
   private NodeOutputs outputs;
   private RepairTrigger trigger;
   private boolean hasUnusableSnapshot;
 
+  /** Whether a snapshot has failed for an accepted reason. The journal may then grow (S3). */
+  private boolean hasFailedSnapshot;
+
   StorageTasks(SimRun sim, SimNode node, SimPeerSearch search) {
     this.sim = sim;
     this.node = node;
-    proofs = new ProofChecks(sim, node);
+    Notices notices = new Notices();
+    proofs = new ProofChecks(sim, node, notices);
+    bounds = new DiskBounds(sim, node);
     port = new SimStorage(sim, node, search, proofs);
     StorageParameters drawn = sim.parameters().storage();
     plan =
@@ -62,14 +69,14 @@ final class StorageTasks {
             drawn.outputs(),
             () -> SimService.NAME,
             new CheckedServiceFactory(this::newService),
-            new AdapterLog(this::onEvent, new Notices()),
+            new AdapterLog(this::onEvent, notices),
             sim.capacities());
   }
 
   private ReplicatedService newService() {
     ReplicatedService service = node.newService();
     if (node.isOnSnapshotThread()) {
-      proofs.spoil(service);
+      proofs.observe((SimService) (service instanceof CombinedService both ? both.own() : service));
     }
     return service;
   }
@@ -104,10 +111,22 @@ final class StorageTasks {
     } catch (Exception e) {
       LangUtil.rethrowUnchecked(e);
     }
+    node.points().requireAlive();
+    if (!hasFault() && (node.isObserver() || sim.outgoingLink().isEmpty())) {
+      bounds.afterOutputTurn();
+    }
   }
 
   void runSnapshotThread() {
-    files.snapshots().doWork();
+    boolean wasIdle = files.snapshots().doWork() == 0;
+    node.points().requireAlive();
+    proofs.afterTurn(!hasFault());
+    if (!hasFault() && !hasFailedSnapshot) {
+      // A requested snapshot waits for the apply thread's digest, and any other for a copy's end.
+      boolean isFree =
+          node.threads().isApplyingPromptly() && !files.snapshots().transfers().isCopyingOutputs();
+      bounds.afterSnapshotTurn(wasIdle && isFree, files.journal().appendedBytes(), proofs);
+    }
   }
 
   void takeLastSnapshot(Node pipeline) {
@@ -182,19 +201,25 @@ final class StorageTasks {
               new Violation(
                   "snapshots-are-history", node.name() + " has a snapshot of unsynced records"));
         }
-        proofs.requirePass("stores a snapshot");
+        bounds.onSnapshotStored(files.journal().appendedBytes());
       }
-      case "snapshotProofState" ->
-          proofs.onTransition(SnapshotProof.State.valueOf((String) keyValues[3]));
+      case "restored" -> proofs.onStartedFrom((long) keyValues[1]);
+      case "snapshotProofState" -> {
+        if (SnapshotProof.State.FAILED.name().equals(keyValues[3])) {
+          sim.reach(Situation.SNAPSHOT_PROOF_FAILED);
+        }
+      }
       case "repairing" -> sim.reach(Situation.REPAIR_FROM_PEER);
       case "historyGivenUp" -> sim.reach(Situation.JOURNAL_SET_ASIDE);
       case "snapshotSkipped" -> hasUnusableSnapshot = true;
       case "divergence" -> {
-        if (!node.hasFlippedBit()) {
+        onSnapshotFailed();
+        if (!proofs.explainsDivergence() && !node.hasFlippedBit()) {
           fail("digests-agree", keyValues);
         }
       }
       case "snapshotFailed", "storageTaskFailed" -> {
+        onSnapshotFailed();
         if (!hasFault()
             && !(name.equals("snapshotFailed")
                 && proofs.explainsFailure(Arrays.toString(keyValues)))) {
@@ -203,6 +228,11 @@ final class StorageTasks {
       }
       default -> {}
     }
+  }
+
+  private void onSnapshotFailed() {
+    hasFailedSnapshot = true;
+    proofs.onSnapshotFailed();
   }
 
   private void fail(String invariant, Object[] keyValues) {

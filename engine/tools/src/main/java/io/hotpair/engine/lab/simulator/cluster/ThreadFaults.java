@@ -80,6 +80,11 @@ final class ThreadFaults {
     return (!isApplyingLate || random.happens(LATE_APPLY_SHARE)) && hang != SimNode.Hang.SERVICE;
   }
 
+  /** Returns whether the apply thread runs in every duty cycle. */
+  boolean isApplyingPromptly() {
+    return !isApplyingLate && hang != SimNode.Hang.SERVICE;
+  }
+
   boolean isWritingInBackground() {
     return hang != SimNode.Hang.BACKGROUND_WRITES;
   }

@@ -53,6 +53,11 @@ public record StorageParameters(
         random.between(0.05, 0.4));
   }
 
+  /** Returns whether a limit of the output log is one that a run can reach. */
+  public static boolean isLimit(long value) {
+    return value != NO_LIMIT;
+  }
+
   private static long sometimes(
       boolean isAllowed, long least, long greatest, long otherwise, SimRandom random) {
     long value = random.scaled(least, greatest);

@@ -34,6 +34,11 @@ public final class CombinedService implements ReplicatedService {
     guest = new Guest(supply);
   }
 
+  /** Returns the simulator's service. */
+  public ReplicatedService own() {
+    return own;
+  }
+
   @Override
   public int rulesVersion() {
     return own.rulesVersion();

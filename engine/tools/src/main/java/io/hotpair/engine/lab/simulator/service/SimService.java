@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.simulator.service;
 
+import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.ReplyCache;
 import io.hotpair.engine.lab.simulator.base.Mix;
@@ -109,10 +110,14 @@ public final class SimService implements ReplicatedService {
   private long flippedBits;
   private long bitsLostInSnapshots;
   private boolean isFillingHeap;
+  private SnapshotObserver snapshots = SnapshotObserver.NONE;
   private int digestsToFullHeap;
 
   /** The session whose end throws. That happens in the record that sets this field. */
   private long poisonedSession;
+
+  /** Whether the poisoned timer was skipped, and has not been scheduled again. */
+  private boolean isTimerSkipped;
 
   /** Is notified of every applied operation. */
   @FunctionalInterface
@@ -174,6 +179,12 @@ public final class SimService implements ReplicatedService {
   @Override
   public int onOperation(Operation operation, MutableDirectBuffer answer) {
     time(operation.timestampNs());
+    if (!snapshots.survives(operation.sequence())) {
+      throw new Poisoned();
+    }
+    if (operation.sessionId() == poisonedSession && SessionIds.isRemote(poisonedSession)) {
+      throw new Violation("skips-keep-their-effect", "a session has outlived its skipped end");
+    }
     long key = operation.buffer().getLong(operation.offset() + 16, ByteOrder.LITTLE_ENDIAN);
     long value = operation.buffer().getLong(operation.offset() + 24, ByteOrder.LITTLE_ENDIAN);
     if (key == POISON && !poisonLaterCall(operation, value)) {
@@ -257,6 +268,7 @@ public final class SimService implements ReplicatedService {
     int choice = Math.floorMod(value, 4);
     if (choice == 0) {
       context.scheduleTimer(SimTimers.POISONED, operation.timestampNs());
+      isTimerSkipped = false;
     } else if (choice == 1 && context.closeSession(operation.sessionId())) {
       poisonedSession = operation.sessionId();
     }
@@ -266,9 +278,19 @@ public final class SimService implements ReplicatedService {
   @Override
   public void onSkipped(SkippedEvent event) {
     time(event.timestampNs());
+    if (event.kind() == SkippedEvent.Kind.TIMER && event.id() == SimTimers.POISONED) {
+      requireTimerPending();
+      isTimerSkipped = true;
+    }
     hash = Mix.of(Mix.of(hash, event.kind().ordinal()), event.id());
     if (hash % 3 == 0) {
       throw poisoned();
+    }
+  }
+
+  private void requireTimerPending() {
+    if (isTimerSkipped) {
+      throw new Violation("skips-keep-their-effect", "a skipped timer fires again");
     }
   }
 
@@ -384,6 +406,7 @@ public final class SimService implements ReplicatedService {
   public void onTimer(long correlationId, long nowNs) {
     time(nowNs);
     if (correlationId == SimTimers.POISONED) {
+      requireTimerPending();
       throw poisoned();
     }
     if (correlationId <= 0) {
@@ -451,6 +474,10 @@ public final class SimService implements ReplicatedService {
     flippedBits = 1;
   }
 
+  public void observe(SnapshotObserver observer) {
+    snapshots = observer;
+  }
+
   /** Makes this instance write snapshots that restore to another state. */
   public void spoilSnapshots() {
     bitsLostInSnapshots = 1;
@@ -463,6 +490,7 @@ public final class SimService implements ReplicatedService {
 
   @Override
   public void writeSnapshot(SnapshotOutput output) {
+    snapshots.onWriting(rulesInForce);
     UnsafeBuffer frame = new UnsafeBuffer(new byte[(2 * KEYS + 4) * Long.BYTES + padding]);
     for (int i = 0; i < KEYS; i++) {
       frame.putLong(i * Long.BYTES, registers[i]);
@@ -481,6 +509,9 @@ public final class SimService implements ReplicatedService {
       onUsedRestore.run();
     }
     input.poll(this::onFrame);
+    isTimerSkipped = false;
+    poisonedSession = 0;
+    snapshots.onRestored();
     digestsToFullHeap = isFillingHeap ? 2 : 0; // the restore itself reads the first
   }
 

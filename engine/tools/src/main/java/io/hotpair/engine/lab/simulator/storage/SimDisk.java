@@ -276,7 +276,8 @@ public final class SimDisk {
 
   /** Returns access to the files that never fails, for the simulator's own use. */
   public Disk inspect() {
-    return new SimFileAccess(files, new CrashPoints(), () -> false, () -> 0, path -> {});
+    return new SimFileAccess(
+        files, new CrashPoints(), () -> false, () -> 0, SimFileAccess.Listener.NONE);
   }
 
   /** Lists the snapshots, newest first. */
@@ -299,7 +300,7 @@ public final class SimDisk {
   }
 
   /** Returns the first record of each segment but the oldest. */
-  NavigableSet<Long> laterSegments() {
+  public NavigableSet<Long> laterSegments() {
     return segmentStarts.subSet(first, false, last() + 1, true);
   }
 

@@ -9,7 +9,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -20,16 +19,26 @@ public final class SimFileAccess implements Disk {
   private final CrashPoints points;
   private final BooleanSupplier isFailing;
   private final LongSupplier freeBytes;
-  private final Consumer<Path> onRemoved;
+  private final Listener listener;
 
-  /** {@code onRemoved} receives the old path of each entry that was renamed or deleted. */
+  /** Observes what a process does with its files. */
+  public interface Listener {
+    Listener NONE = new Listener() {};
+
+    default void onOpened(Path file) {}
+
+    default void onRenamed(Path from, Path to) {}
+
+    default void onDeleted(Path path) {}
+  }
+
   public SimFileAccess(
       SimFiles files,
       CrashPoints points,
       BooleanSupplier isFailing,
       LongSupplier freeBytes,
-      Consumer<Path> onRemoved) {
-    this.onRemoved = onRemoved;
+      Listener listener) {
+    this.listener = listener;
     this.freeBytes = freeBytes;
     this.files = files;
     this.points = points;
@@ -56,7 +65,9 @@ public final class SimFileAccess implements Disk {
 
   @Override
   public OpenFile openToRead(Path file) throws IOException {
-    return new Opened(existing(file).file());
+    OpenFile opened = new Opened(existing(file).file());
+    listener.onOpened(file);
+    return opened;
   }
 
   @Override
@@ -94,7 +105,7 @@ public final class SimFileAccess implements Disk {
     beforeChange();
     existing(from);
     files.rename(from, to);
-    onRemoved.accept(from);
+    listener.onRenamed(from, to);
     points.awaitFsync(); // of the directory
     beforeRead();
   }
@@ -104,7 +115,7 @@ public final class SimFileAccess implements Disk {
     beforeChange();
     if (exists(path)) {
       files.delete(path);
-      onRemoved.accept(path);
+      listener.onDeleted(path);
     }
   }
 

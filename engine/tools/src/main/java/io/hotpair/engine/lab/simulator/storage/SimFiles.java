@@ -50,6 +50,11 @@ public final class SimFiles {
     getOrCreate(file, () -> new Entry(new SimFile(), null));
   }
 
+  /** Returns every file, log and directory. */
+  public List<Path> all() {
+    return List.copyOf(entries.keySet());
+  }
+
   List<Path> list(Path directory) {
     return entries.keySet().stream().filter(path -> directory.equals(path.getParent())).toList();
   }
