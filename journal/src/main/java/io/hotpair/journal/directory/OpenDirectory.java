@@ -8,10 +8,8 @@ import io.hotpair.journal.disk.Volume;
 import io.hotpair.journal.record.SkipTable;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 
 /**
  * The lock and the small files of a journal's directory, which are written again if something
@@ -125,7 +123,7 @@ public final class OpenDirectory implements AutoCloseable {
   }
 
   private Object keyOfLock() throws IOException {
-    return Files.readAttributes(lockFile.toPath(), BasicFileAttributes.class).fileKey();
+    return HeldFile.keyOf(lockFile.toPath());
   }
 
   @Override

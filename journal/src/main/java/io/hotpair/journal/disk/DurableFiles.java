@@ -104,6 +104,15 @@ public final class DurableFiles {
     }
   }
 
+  /** Like {@link #deleteTree}, but something else may delete the files before or meanwhile. */
+  public static void deleteIfPresent(Path path) throws IOException {
+    String[] names = Files.isSymbolicLink(path) ? null : path.toFile().list();
+    for (int i = 0; names != null && i < names.length; i++) {
+      deleteIfPresent(path.resolve(names[i]));
+    }
+    Files.deleteIfExists(path);
+  }
+
   /** Deletes an existing file, or deletes an existing directory recursively. */
   public static void deleteTree(Path directory) throws IOException {
     List<Path> all;

@@ -5,26 +5,38 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
+import java.util.Objects;
 import org.agrona.CloseHelper;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a file open, so that its content outlives a deletion and can be written again. Never hold a
- * lock file, because closing it would release the lock. Not thread-safe.
+ * lock file, because closing it would release the lock. Only {@link #map} is thread-safe.
  */
+@NullMarked
 public final class HeldFile implements AutoCloseable {
   private static final int CHUNK_LENGTH = 1 << 16;
 
   private final File file;
-  private final Volume volume;
 
   /** Unlike a channel, this is not closed by an interrupt. */
   private RandomAccessFile content;
 
+  private @Nullable Object key;
+  private boolean isClosed;
+
   public HeldFile(Path path) throws IOException {
     file = path.toFile();
-    volume = Volume.of(path);
+    key = keyOf(path);
     content = new RandomAccessFile(file, "r");
+  }
+
+  /** Returns what distinguishes a file from a later file of the same name. */
+  public static @Nullable Object keyOf(Path path) throws IOException {
+    return Files.readAttributes(path, BasicFileAttributes.class).fileKey();
   }
 
   /** Allocates nothing while the file exists. A disk error is no deletion. */
@@ -36,6 +48,15 @@ public final class HeldFile implements AutoCloseable {
     return isDeleted(file);
   }
 
+  /** Returns whether another file has taken this file's name. */
+  public boolean isReplaced() {
+    try {
+      return !Objects.equals(key, keyOf(path()));
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   public long length() throws IOException {
     return content.length();
   }
@@ -44,18 +65,13 @@ public final class HeldFile implements AutoCloseable {
     return file.toPath();
   }
 
-  /**
-   * Copies the content to a draft, and fsyncs it. The draft is in the given directory, where a
-   * restart deletes it.
-   */
-  public Path writeDraft(Path directory) throws IOException {
-    return writeDraft(directory, Long.MAX_VALUE);
+  /** Maps the content, even if the file is deleted. Returns null once this object is closed. */
+  public synchronized @Nullable FileMapping map() throws IOException {
+    return isClosed ? null : FileMapping.of(content);
   }
 
-  /** Like {@link #writeDraft(Path)}, but the draft has zeros from {@code end} on. */
-  public Path writeDraft(Path directory, long end) throws IOException {
-    volume.createDirectories(directory);
-    Path draft = directory.resolve(DurableFiles.ASIDE_PREFIX + "rewritten-" + file.getName());
+  /** Copies the content to a new file, which has zeros from {@code end} on, and fsyncs the copy. */
+  public void copyTo(Path draft, long end) throws IOException {
     Files.deleteIfExists(draft);
     byte[] chunk = new byte[CHUNK_LENGTH];
     byte[] zeros = new byte[CHUNK_LENGTH];
@@ -75,24 +91,23 @@ public final class HeldFile implements AutoCloseable {
       Files.deleteIfExists(draft); // it must not keep a full disk full
       throw e;
     }
-    return draft;
   }
 
-  /** Gives a draft the file's name. The original stays held, because it may still be written. */
-  public void install(Path draft) throws IOException {
-    volume.createDirectories(path().getParent());
-    DurableFiles.rename(draft, path());
-  }
-
-  /** Holds the installed copy, which frees the original's disk space. */
+  /** Holds the copy that now has the file's name, which frees the original's disk space. */
   public void holdCopy() throws IOException {
     RandomAccessFile original = content;
-    content = new RandomAccessFile(file, "r");
-    original.close();
+    synchronized (this) {
+      key = keyOf(path());
+      content = new RandomAccessFile(file, "r");
+    }
+    original.close(); // this can be slow, so readers must not wait for it
   }
 
   @Override
   public void close() {
+    synchronized (this) {
+      isClosed = true;
+    }
     CloseHelper.quietClose(content);
   }
 }

@@ -30,13 +30,20 @@ public final class PageReleaser {
 
   /** Drops the pages before a position. The block must stay mapped during the call. */
   public void leave(BytesStore<?, ?> block, long position) {
+    if (block.inside(position)) {
+      leave(block.addressForRead(block.start()), block.start(), position);
+    }
+  }
+
+  /** Drops the pages before a position, in a mapping that has {@code start} at {@code address}. */
+  public void leave(long address, long start, long position) {
     if (position - releasedTo < 2 * STEP_BYTES) {
       return;
     }
-    long from = Math.max(releasedTo, block.start());
+    long from = Math.max(releasedTo, start);
     long to = (position - STEP_BYTES) / MemoryAdvice.PAGE_BYTES * MemoryAdvice.PAGE_BYTES;
-    if (from < to && block.inside(from) && block.inside(to - 1)) {
-      MemoryAdvice.leave(block.addressForRead(from), to - from);
+    if (from < to) {
+      MemoryAdvice.leave(address + from - start, to - from);
       releasedTo = to;
     }
   }

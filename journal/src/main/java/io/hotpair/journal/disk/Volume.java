@@ -5,9 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** The file system on which a path has been found. A path also vanishes if that is unmounted. */
+/**
+ * The file system on which a directory has been found. A path also vanishes if that is unmounted.
+ * Never use a regular file: on an overlay, its device number can differ from its directory's.
+ */
 public record Volume(Object device) {
-  /** Returns the file system of a path, or of its nearest ancestor that exists. */
+  /** Returns the file system of a directory, or of its nearest ancestor that exists. */
   public static Volume of(Path path) throws IOException {
     Path absolute = path.toAbsolutePath();
     try {

@@ -35,6 +35,23 @@ public final class PackLayout {
     return marker == OUTPUTS || marker == OPERATIONS;
   }
 
+  /** Returns the last sequence number that a pack or a record states. Nothing is verified. */
+  public static long statedLastSequence(DirectBuffer entry) {
+    int length = entry.capacity();
+    if (!isPack(entry, 0, length)) {
+      return length < RecordLayout.PAYLOAD_OFFSET
+          ? 0
+          : entry.getLong(RecordLayout.SEQUENCE_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+    long first = 0;
+    byte next = -1;
+    for (int i = 0; next < 0 && i < MAX_VARINT_LENGTH && SEQUENCE_OFFSET + i < length; i++) {
+      next = entry.getByte(SEQUENCE_OFFSET + i);
+      first |= (next & 0x7FL) << (7 * i);
+    }
+    return first + Short.toUnsignedInt(entry.getShort(COUNT_OFFSET, ByteOrder.LITTLE_ENDIAN)) - 1;
+  }
+
   static short markerOf(DirectBuffer buffer, int offset, int length) {
     return length > SEQUENCE_OFFSET ? buffer.getShort(offset, ByteOrder.LITTLE_ENDIAN) : 0;
   }

@@ -4,6 +4,7 @@ import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.record.RecordCheck;
 import io.hotpair.journal.record.RecordFields;
+import java.io.IOException;
 import java.nio.file.Path;
 
 /**
@@ -16,9 +17,9 @@ final class ForcedPart implements AutoCloseable {
   private final SegmentTailer tailer;
   private final long first;
 
-  ForcedPart(Path segment, long firstSequence) {
+  ForcedPart(Path segment, long firstSequence) throws IOException {
     this.segment = segment;
-    tailer = new SegmentTailer(segment, firstSequence);
+    tailer = SegmentTailer.open(segment, firstSequence);
     first = firstSequence;
   }
 
@@ -46,11 +47,11 @@ final class ForcedPart implements AutoCloseable {
   }
 
   private RecordFields at(long sequence) {
-    boolean isThere =
-        tailer.seek(sequence)
-            && tailer.next() == RecordCheck.OK
-            && tailer.current().fields().sequence() == sequence;
-    if (!isThere) {
+    RecordCheck check = tailer.seek(sequence) ? tailer.next() : null;
+    if (check != null && check != RecordCheck.OK) {
+      throw JournalException.ofDamage(sequence, segment, check.toString(), null);
+    }
+    if (check == null || tailer.current().fields().sequence() != sequence) {
       throw JournalException.ofDamage(sequence, segment, "the segment ends before it", null);
     }
     return tailer.current().fields();

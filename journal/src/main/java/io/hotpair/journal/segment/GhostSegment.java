@@ -9,10 +9,9 @@ import java.nio.file.Path;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 
 /**
- * Detects the empty directory that a reader can leave in place of a removed segment. If a queue's
- * data file disappears just before Chronicle opens it, Chronicle recreates the file and its
- * directory, even for a read-only queue. Such a directory contains only that empty file, and is not
- * a segment.
+ * Detects what a deletion or an earlier release's reader can leave in place of a segment. Such a
+ * reader recreates the data file and its directory if they disappear just before it opens them. The
+ * directory contains at most that empty file, and is not a segment.
  */
 final class GhostSegment {
   private GhostSegment() {}

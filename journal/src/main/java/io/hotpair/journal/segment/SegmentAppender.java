@@ -1,10 +1,13 @@
 package io.hotpair.journal.segment;
 
 import io.hotpair.journal.disk.FreeSpace;
+import io.hotpair.journal.disk.HeldFile;
 import io.hotpair.journal.disk.MemoryAdvice;
 import io.hotpair.journal.disk.PageReleaser;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import net.openhft.chronicle.bytes.Bytes;
@@ -70,10 +73,15 @@ public final class SegmentAppender implements AutoCloseable {
     ChronicleQueue queue = null;
     try {
       Path dataPath = SegmentQueues.dataFile(segment);
+      Object key = HeldFile.keyOf(dataPath);
       file = SegmentFile.open(segment, errors);
       queue = SegmentQueues.writable(segment, blockBytes);
       ExcerptAppender appender = appender(queue);
       writeMetadata(appender);
+      if (!Objects.equals(key, HeldFile.keyOf(dataPath))) {
+        // Chronicle has recreated a deleted file, so the fsyncs would go to another file.
+        throw new NoSuchFileException(dataPath.toString());
+      }
       return new SegmentAppender(space, blockBytes, dataPath, file, queue, appender);
     } catch (IOException | RuntimeException | Error e) {
       CloseHelper.quietCloseAll(queue, file);

@@ -5,6 +5,7 @@ import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordCheck;
 import io.hotpair.journal.record.RecordFields;
+import java.io.IOException;
 import java.util.function.ObjLongConsumer;
 import org.agrona.DirectBuffer;
 
@@ -138,15 +139,10 @@ public final class SegmentCursor implements JournalCursor {
   /** Returns the result of verifying the next record, or null if there is none. */
   private RecordCheck read() {
     try {
-      if (tailer == null || nextSequence > segmentEnd) {
-        if (!openSegment()) {
-          closeTailer();
-          return null;
-        }
-      }
-      return tailer.next();
-    } catch (Exception | AssertionError | InternalError e) {
-      // Chronicle throws checked exceptions without declaring them.
+      RecordCheck check = tailer == null || nextSequence > segmentEnd ? null : tailer.next();
+      // The record is in another segment, or the file has grown beyond the tailer's mapping.
+      return check == null ? readFromNewTailer() : check;
+    } catch (IOException | RuntimeException | InternalError e) {
       if (view.segments() != map) {
         closeTailer();
         return null; // the segment was removed while it was being opened
@@ -154,22 +150,17 @@ public final class SegmentCursor implements JournalCursor {
       if (e instanceof JournalException known && !view.isGone(segment)) {
         throw known;
       }
-      // Chronicle does not validate what it reads, so corrupt data can cause any of these errors.
+      // A mapping reports a failed read as an InternalError.
       throw damaged(e.toString(), e);
     }
   }
 
-  /** Opens the segment of the next record. Returns false if that record is not found. */
-  private boolean openSegment() {
+  private RecordCheck readFromNewTailer() throws IOException {
     closeTailer();
     segment = map.holding(nextSequence);
     segmentEnd = map.end(segment);
-    return view.ifPresent(
-        segment,
-        () -> {
-          tailer = new SegmentTailer(view.path(segment), segment.firstSequence());
-          return tailer.seek(nextSequence);
-        });
+    tailer = view.open(segment);
+    return tailer.seek(nextSequence) ? tailer.next() : null;
   }
 
   private JournalException damaged(String how, Throwable cause) {

@@ -2,7 +2,6 @@ package io.hotpair.journal.segment;
 
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.disk.ChronicleStart;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +17,7 @@ import net.openhft.chronicle.queue.rollcycles.SparseRollCycles;
 /**
  * Configures Chronicle Queue for the journal. Each segment is one queue. The queue's clock never
  * advances, so the queue never rolls and has only one file. Entry i of that file is the segment's
- * first record plus i, unless the segment has packs ({@link PackedEntries}).
+ * first record plus i, unless the segment has packs.
  */
 public final class SegmentQueues {
   static {
@@ -45,21 +44,12 @@ public final class SegmentQueues {
   private SegmentQueues() {}
 
   static ChronicleQueue writable(Path segment, int blockBytes) {
-    QueueMetadata.check(segment, true);
-    return builder(segment.toFile(), blockBytes).build();
-  }
-
-  static ChronicleQueue readOnly(Path segment, int blockBytes) {
-    QueueMetadata.check(segment, false);
-    return builder(new ExistingDirectory(segment), blockBytes).readOnly(true).build();
-  }
-
-  static long index(long entry) {
-    return ROLL_CYCLE.toIndex(0, entry);
-  }
-
-  static long entry(long index) {
-    return ROLL_CYCLE.toSequenceNumber(index);
+    return SingleChronicleQueueBuilder.single(segment.toFile())
+        .rollCycle(ROLL_CYCLE)
+        .timeProvider(NO_TIME)
+        .blockSize(blockBytes)
+        .checkInterrupts(false)
+        .build();
   }
 
   /** Returns how many bytes Chronicle maps beyond the end of a block. */
@@ -86,31 +76,6 @@ public final class SegmentQueues {
             null);
       }
       return data.get(0);
-    }
-  }
-
-  private static SingleChronicleQueueBuilder builder(File segment, int blockBytes) {
-    return SingleChronicleQueueBuilder.single(segment)
-        .rollCycle(ROLL_CYCLE)
-        .timeProvider(NO_TIME)
-        .blockSize(blockBytes)
-        .checkInterrupts(false);
-  }
-
-  /**
-   * A directory that refuses to be created. Chronicle creates a missing directory even for a
-   * read-only queue, so a reader could otherwise recreate a segment that the node has just removed.
-   */
-  private static final class ExistingDirectory extends File {
-    private static final long serialVersionUID = 1L;
-
-    ExistingDirectory(Path segment) {
-      super(segment.toString());
-    }
-
-    @Override
-    public boolean mkdirs() {
-      return false;
     }
   }
 }

@@ -4,6 +4,7 @@ import io.hotpair.journal.disk.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
@@ -27,6 +28,10 @@ public final class SegmentStore {
 
   public Path journalDirectory() {
     return journalDirectory;
+  }
+
+  public Path directory() {
+    return directory;
   }
 
   public Path path(SegmentId segment) {
@@ -55,13 +60,15 @@ public final class SegmentStore {
 
   private List<SegmentId> listOnce() throws IOException {
     List<SegmentId> segments = new ArrayList<>();
-    if (Files.isDirectory(directory)) {
+    try {
       for (Path entry : DurableFiles.list(directory)) {
         SegmentId segment = SegmentId.parse(entry.getFileName().toString());
         if (segment != null && !GhostSegment.is(entry)) {
           segments.add(segment);
         }
       }
+    } catch (NoSuchFileException | NotDirectoryException e) {
+      // The directory does not exist yet, or something has deleted it.
     }
     return segments;
   }
@@ -98,7 +105,7 @@ public final class SegmentStore {
    */
   public Path createSpare(SegmentHeader header) throws IOException {
     if (Files.exists(spare)) {
-      DurableFiles.deleteTree(spare);
+      DurableFiles.deleteIfPresent(spare);
     }
     createAside(spare, header);
     return spare;
@@ -114,12 +121,8 @@ public final class SegmentStore {
 
   /** Deletes what a failed attempt has left of a new segment, which has no records yet. */
   public void discard(SegmentId segment) throws IOException {
-    for (Path each :
-        List.of(path(segment), directory.resolve(DurableFiles.ASIDE_PREFIX + segment))) {
-      if (Files.exists(each)) {
-        DurableFiles.deleteTree(each);
-      }
-    }
+    DurableFiles.deleteIfPresent(path(segment));
+    DurableFiles.deleteIfPresent(directory.resolve(DurableFiles.ASIDE_PREFIX + segment));
   }
 
   /** Returns the number of the spare segment's files, or 0 if there is no spare. */
@@ -151,11 +154,18 @@ public final class SegmentStore {
     }
   }
 
-  /** Renames a segment to a temporary name, so that its files can be deleted one by one. */
-  public Path setAside(SegmentId segment) throws IOException {
-    Path aside = directory.resolve(DurableFiles.ASIDE_PREFIX + "pruned-" + segment);
-    DurableFiles.rename(path(segment), aside);
-    return aside;
+  /** Deletes a segment in one step, as readers see it. Something else may delete it meanwhile. */
+  public void delete(SegmentId segment, boolean isForced) throws IOException {
+    Path aside = directory.resolve(DurableFiles.ASIDE_PREFIX + "void-" + segment);
+    try {
+      Files.move(path(segment), aside, StandardCopyOption.ATOMIC_MOVE);
+    } catch (NoSuchFileException e) {
+      // It is already gone.
+    }
+    if (isForced) {
+      forceNames();
+    }
+    DurableFiles.deleteIfPresent(aside);
   }
 
   /**
@@ -165,14 +175,12 @@ public final class SegmentStore {
   public void remove(List<SegmentId> superseded) throws IOException {
     for (SegmentId segment : superseded) {
       if (segment.isBase()) {
-        DurableFiles.forceDirectory(directory); // only this base supersedes the older segments
+        forceNames(); // only this base supersedes the older segments
       }
-      Path aside = directory.resolve(DurableFiles.ASIDE_PREFIX + "void-" + segment);
-      Files.move(path(segment), aside, StandardCopyOption.ATOMIC_MOVE);
-      DurableFiles.deleteTree(aside);
+      delete(segment, false);
     }
     if (!superseded.isEmpty()) {
-      DurableFiles.forceDirectory(directory);
+      forceNames();
     }
   }
 }

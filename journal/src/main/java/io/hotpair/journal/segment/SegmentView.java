@@ -1,7 +1,7 @@
 package io.hotpair.journal.segment;
 
+import java.io.IOException;
 import java.nio.file.Path;
-import java.util.function.BooleanSupplier;
 
 /** A cursor's view of a journal. Thread-safe. */
 public interface SegmentView {
@@ -23,11 +23,8 @@ public interface SegmentView {
    */
   void release(SegmentTailer tailer);
 
-  /**
-   * Runs an action that opens a segment's files, unless the segment has been removed. Returns the
-   * action's result, or else false.
-   */
-  default boolean ifPresent(SegmentId segment, BooleanSupplier opening) {
-    return opening.getAsBoolean();
+  /** Opens a tailer, which the cursor passes to {@link #release}. */
+  default SegmentTailer open(SegmentId segment) throws IOException {
+    return SegmentTailer.open(path(segment), segment.firstSequence());
   }
 }

@@ -44,13 +44,12 @@ import org.agrona.DirectBuffer;
 public final class ChronicleJournal implements SegmentedJournal {
   private final Context context;
   private final OpenDirectory directory;
-  private final HeldSegments held;
+  private final SegmentRewriter rewriter;
   private final WritableSegments segments;
   private final DiskFailures failures;
   private final EpochTable epochs;
   private volatile EpochTable publishedEpochs;
   private volatile boolean areBatchesAllowed;
-  private volatile boolean isCorruptionConfirmed;
   private boolean isReleased;
   private final int maxRecordLength;
   private final RollPlan rollPlan;
@@ -95,7 +94,7 @@ public final class ChronicleJournal implements SegmentedJournal {
     segments.forceFound(lastSequence());
     long incarnation = new IncarnationFile(context.directory).next();
     directory = new OpenDirectory(context.directory, lock, identity, incarnation, skips);
-    held = new HeldSegments(store, segments, rollPlan, this::lastSequence);
+    rewriter = new SegmentRewriter(store, segments);
     segments.begin(epochs, lastSequence());
     rollPlan.onSegment(lastSequence() + 1);
     writeErrors.deleteStaleRecord();
@@ -248,13 +247,21 @@ public final class ChronicleJournal implements SegmentedJournal {
 
   private void write(DirectBuffer buffer, int offset, int length, long sequence) {
     try {
-      segments.append(buffer, offset, length);
+      while (!segments.append(buffer, offset, length)) {
+        leaveSealedSegment();
+      }
     } catch (JournalException e) {
       throw failures.fail(e);
     } catch (RuntimeException | AssertionError | InternalError e) {
       // On a full disk, a write to a mapped page throws InternalError.
       throw failures.fail("append record " + sequence, e);
     }
+  }
+
+  private void leaveSealedSegment() {
+    failures.runUninterrupted(
+        "begin a segment", () -> segments.continueAfter(epochs, lastSequence()));
+    rollPlan.onSegment(lastSequence() + 1);
   }
 
   @Override
@@ -342,34 +349,27 @@ public final class ChronicleJournal implements SegmentedJournal {
 
   @Override
   public boolean rewriteDeleted() throws IOException {
-    return rewriteDeleted(true);
+    return rewriteDeleted(false);
   }
 
   @Override
   public boolean rewriteDeletedFinally() throws IOException {
-    return rewriteDeleted(false);
+    return rewriteDeleted(true);
   }
 
-  private boolean rewriteDeleted(boolean keepsReserve) throws IOException {
-    synchronized (held) {
+  private boolean rewriteDeleted(boolean isLast) throws IOException {
+    synchronized (rewriter) {
       if (isReleased) {
         return false;
       }
-      JournalException suspected = corrupt.within(this);
       boolean isAnyDeleted = directory.rewriteDeleted();
-      isAnyDeleted |= held.rewriteDeleted(suspected != null || !keepsReserve, keepsReserve);
-      // A cursor may have missed those files, and finds real damage again.
-      corrupt.onTruncated(held.firstIncomplete() - 1);
-      isCorruptionConfirmed = suspected != null && corrupt.within(this) != null;
-      return isAnyDeleted;
+      return rewriter.rewriteDeleted(isLast) || isAnyDeleted;
     }
   }
 
   @Override
   public Path lostSegment() {
-    synchronized (held) {
-      return held.lost();
-    }
+    return rewriter.lost();
   }
 
   /**
@@ -492,8 +492,7 @@ public final class ChronicleJournal implements SegmentedJournal {
 
   @Override
   public JournalException corruption() {
-    // A cursor cannot tell corruption from a deletion that the next check will undo.
-    return isCorruptionConfirmed || !segments.created().isHolding() ? corrupt.within(this) : null;
+    return corrupt.within(this);
   }
 
   /**
@@ -530,9 +529,9 @@ public final class ChronicleJournal implements SegmentedJournal {
       }
     } finally {
       failures.close();
-      synchronized (held) {
+      synchronized (rewriter) {
         isReleased = true;
-        CloseHelper.closeAll(held, segments, directory);
+        CloseHelper.closeAll(segments, directory);
       }
     }
   }

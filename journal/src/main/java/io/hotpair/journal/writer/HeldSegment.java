@@ -2,45 +2,38 @@ package io.hotpair.journal.writer;
 
 import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.disk.HeldFile;
-import io.hotpair.journal.segment.ForcedMark;
-import io.hotpair.journal.segment.SegmentId;
+import io.hotpair.journal.disk.Volume;
+import io.hotpair.journal.segment.SegmentQueues;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
+import org.jspecify.annotations.NullMarked;
 
-/** Keeps a segment's files open, and writes them again if they are deleted. Not thread-safe. */
+/**
+ * Keeps a segment's files open, and writes them again if they are deleted. The segment is sealed
+ * before that, so one copy is final. Only {@link #data} and {@link #isSealed} are thread-safe.
+ */
+@NullMarked
 final class HeldSegment implements AutoCloseable {
-  final SegmentId id;
   private final Path directory;
-
+  private final Volume volume;
   private final List<HeldFile> files = new ArrayList<>();
+  private final HeldFile data;
+  private volatile boolean isSealed;
 
-  /** The deleted files that the journal may still write to. */
-  private final List<HeldFile> detached = new ArrayList<>();
-
-  private long copiedTo;
-
-  HeldSegment(SegmentId id, Path directory) throws IOException {
-    this.id = id;
+  HeldSegment(Path directory, Volume volume) throws IOException {
     this.directory = directory;
-
+    this.volume = volume;
+    data = new HeldFile(SegmentQueues.dataFile(directory));
+    files.add(data);
     try {
-      // The mark comes first, so that its copy is never ahead of the records' copy.
-      List<Path> paths = new ArrayList<>(DurableFiles.list(directory));
-      paths.sort(Comparator.comparing(path -> !path.endsWith(ForcedMark.FILE_NAME)));
-      for (Path path : paths) {
-        if (Files.isRegularFile(path)) {
+      for (Path path : DurableFiles.list(directory)) {
+        if (Files.isRegularFile(path) && !path.equals(data.path())) {
           files.add(new HeldFile(path));
         }
-      }
-      if (paths.stream().noneMatch(HeldSegment::isData)) {
-        throw new NoSuchFileException(directory + "/*.cq4");
       }
     } catch (IOException | RuntimeException e) {
       close();
@@ -48,17 +41,8 @@ final class HeldSegment implements AutoCloseable {
     }
   }
 
-  private static boolean isData(Path file) {
-    return file.toString().endsWith(".cq4");
-  }
-
-  /** Returns an upper bound on the disk space of a copy. */
-  long length() throws IOException {
-    long length = 0;
-    for (HeldFile file : files) {
-      length += file.length();
-    }
-    return length;
+  HeldFile data() {
+    return data;
   }
 
   int fileCount() {
@@ -74,38 +58,41 @@ final class HeldSegment implements AutoCloseable {
     return false;
   }
 
-  boolean isDetached() {
-    return !detached.isEmpty();
+  /** Ends the segment: a record that is still being appended to it does not count. */
+  void seal() {
+    isSealed = true;
+  }
+
+  boolean isSealed() {
+    return isSealed;
   }
 
   /**
-   * Writes the deleted files again. The copies of an active segment are refreshed until it has
-   * ended.
+   * Writes the files again that have lost their names. A deleted directory returns in one step.
    *
-   * @param last the segment's last record so far.
-   * @param end supplies the end of the complete records in the data file. A copy of what is being
-   *     written would have holes.
+   * @param end the position in the data file after which there is no record.
    */
-  void rewrite(long last, boolean isActive, LongSupplier end) throws IOException {
-    boolean isDue = !isActive || last != copiedTo;
-    List<HeldFile> due =
-        files.stream().filter(it -> it.isDeleted() || (isDue && detached.contains(it))).toList();
-    List<Path> drafts = new ArrayList<>();
-    for (HeldFile file : due) {
-      drafts.add(
-          file.writeDraft(
-              directory.getParent(), isData(file.path()) ? end.getAsLong() : Long.MAX_VALUE));
-      if (!detached.contains(file)) {
-        detached.add(file);
+  void rewrite(long end) throws IOException {
+    List<HeldFile> due = files.stream().filter(it -> it.isDeleted() || it.isReplaced()).toList();
+    Path draft = directory.resolveSibling(DurableFiles.ASIDE_PREFIX + directory.getFileName() + "~");
+    volume.createDirectories(draft);
+    try {
+      for (HeldFile file : due) {
+        file.copyTo(draft.resolve(file.path().getFileName()), file == data ? end : Long.MAX_VALUE);
       }
+      if (Files.notExists(directory)) {
+        DurableFiles.forceDirectory(draft);
+        DurableFiles.rename(draft, directory);
+      } else {
+        for (HeldFile file : due) {
+          DurableFiles.rename(draft.resolve(file.path().getFileName()), file.path());
+        }
+      }
+    } finally {
+      DurableFiles.deleteIfPresent(draft);
     }
-    for (int i = 0; i < due.size(); i++) {
-      due.get(i).install(drafts.get(i));
-    }
-    copiedTo = last;
-    while (!isActive && isDetached()) {
-      detached.get(0).holdCopy();
-      detached.remove(0);
+    for (HeldFile file : due) {
+      file.holdCopy();
     }
   }
 

@@ -1,36 +1,31 @@
 package io.hotpair.journal.writer;
 
-import io.hotpair.journal.JournalException;
-import io.hotpair.journal.segment.SegmentAppender;
+import io.hotpair.journal.disk.FileMapping;
+import io.hotpair.journal.disk.Volume;
 import io.hotpair.journal.segment.SegmentId;
 import io.hotpair.journal.segment.SegmentMap;
-import io.hotpair.journal.segment.SegmentQueues;
 import io.hotpair.journal.segment.SegmentStore;
+import io.hotpair.journal.segment.SegmentTailer;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongSupplier;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Notices if something deletes the segments of an open journal, and writes the newest ones again.
- * Those cover the records since a snapshot. Use it on one background thread.
+ * Owns the open files of a journal's newest segments. Cursors read through these files, so a
+ * deletion does not affect them. Thread-safe, but a segment must be released, taken or rewritten
+ * only under {@link WritableSegments#rewritingLock}.
  */
+@NullMarked
 final class HeldSegments implements AutoCloseable {
-  /**
-   * Older segments are checked less often. A cleaner that reaches them usually reaches these too.
-   */
-  private static final int RECENT = 32;
-
   /** A journal that is kept has thousands of segments. */
   private static final int MAX_HELD = 1024;
 
@@ -45,29 +40,15 @@ final class HeldSegments implements AutoCloseable {
    */
   private static final int DESCRIPTORS_PER_SEGMENT = 128;
 
-  private static final long NONE = Long.MAX_VALUE;
-  private static final int CHECKS_PER_FULL_CHECK = 50;
-
+  final int limit = limit();
   private final SegmentStore store;
-  private final WritableSegments segments;
-  private final RollPlan rollPlan;
-  private final LongSupplier lastSequence;
+  private final Volume volume;
+  private final Map<SegmentId, HeldSegment> held = new ConcurrentHashMap<>();
+  private @Nullable SegmentMap followed;
 
-  /** Newest first. A segment that returned before its successor could undo a truncation. */
-  private final List<HeldSegment> held = new ArrayList<>();
-
-  private int limit;
-  private SegmentMap followed;
-  private SegmentId lost;
-  private int checks;
-  private long firstIncomplete = NONE;
-
-  HeldSegments(
-      SegmentStore store, WritableSegments segments, RollPlan rollPlan, LongSupplier lastSequence) {
+  HeldSegments(SegmentStore store) throws IOException {
     this.store = store;
-    this.segments = segments;
-    this.rollPlan = rollPlan;
-    this.lastSequence = lastSequence;
+    volume = Volume.of(store.directory());
   }
 
   /** Returns how many segments may be held. */
@@ -86,120 +67,58 @@ final class HeldSegments implements AutoCloseable {
     }
   }
 
-  /**
-   * Writes deleted files again, and returns whether there were any.
-   *
-   * @param isThorough whether to check the older segments now.
-   * @param keepsReserve whether to fail rather than use the free space that the journal needs.
-   */
-  boolean rewriteDeleted(boolean isThorough, boolean keepsReserve) throws IOException {
-    limit = limit == 0 ? limit() : limit;
-    segments.created().startHolding();
-    SegmentMap map = segments.map();
-    boolean isFull = ++checks % CHECKS_PER_FULL_CHECK == 0 || isThorough || firstIncomplete != NONE;
-    firstIncomplete = NONE;
-    if (map != followed || isFull) {
-      follow(map);
+  /** Creates the segments' directory if it is deleted. Throws if its disk is unmounted. */
+  void restoreDirectory() throws IOException {
+    volume.createDirectories(store.directory());
+  }
+
+  /** Opens a segment's files. */
+  HeldSegment hold(SegmentId id) throws IOException {
+    HeldSegment segment = new HeldSegment(store.path(id), volume);
+    CloseHelper.close(held.put(id, segment));
+    return segment;
+  }
+
+  @Nullable HeldSegment get(SegmentId id) {
+    return held.get(id);
+  }
+
+  /** Hands a segment to the caller, who must close it. */
+  @Nullable HeldSegment take(SegmentId id) {
+    return held.remove(id);
+  }
+
+  /** Opens a tailer, by the segment's name only if the segment is not held. */
+  SegmentTailer open(SegmentId id) throws IOException {
+    HeldSegment segment = held.get(id);
+    FileMapping mapping = segment == null ? null : segment.data().map();
+    return mapping == null
+        ? SegmentTailer.open(store.path(id), id.firstSequence())
+        : new SegmentTailer(mapping, id.firstSequence());
+  }
+
+  /** Closes the segments that have left the map, and those beyond the limit that have a name. */
+  void release(SegmentMap map) {
+    if (map == followed) {
+      return;
     }
-    boolean isAnyDeleted = false;
-
-    for (int i = 0; i < held.size() && (i < RECENT || isFull || firstIncomplete != NONE); i++) {
-      HeldSegment segment = held.get(i);
-      if (segment.lacksFile() || segment.isDetached()) {
-        firstIncomplete = segment.id.firstSequence();
-        isAnyDeleted |= rewrite(segment, keepsReserve);
-      }
-    }
-
-    return isAnyDeleted;
-  }
-
-  /**
-   * Returns the record from which the last check has found files missing or stale, or {@link
-   * Long#MAX_VALUE}.
-   */
-  long firstIncomplete() {
-    return firstIncomplete;
-  }
-
-  private boolean rewrite(HeldSegment segment, boolean keepsReserve) throws IOException {
-    segments.rewritingLock().lock();
-    try {
-      SegmentMap map = segments.map();
-      if (!map.effective().contains(segment.id)) {
-        return false;
-      }
-      boolean isDeleted = segment.lacksFile();
-      boolean isActive = segment.id.equals(map.last());
-      if (keepsReserve
-          && !segments.space().has(isActive ? segments.appender().position() : segment.length())) {
-        throw new IOException("a copy would use up the disk's reserve, so free some space");
-      }
-      if (isActive) {
-        rollPlan.request(); // a mapped file cannot be replaced
-      }
-      segment.rewrite(lastSequence.getAsLong(), isActive, () -> endOf(segment.id));
-      return isDeleted;
-    } finally {
-      segments.rewritingLock().unlock();
-    }
-  }
-
-  private long endOf(SegmentId id) {
-    SegmentAppender active = segments.appender();
-    long end = active.dataPath().startsWith(store.path(id)) ? active.position() : 0;
-    return end == 0 ? Long.MAX_VALUE : end;
-  }
-
-  private void follow(SegmentMap map) {
     followed = map;
-    List<SegmentId> all = new ArrayList<>(map.effective());
-    Collections.reverse(all);
-    Map<SegmentId, HeldSegment> former = new HashMap<>();
-    held.forEach(segment -> former.put(segment.id, segment));
-    segments.created().takeUpTo(map.lastOrdinal(), former);
-    held.clear();
-    lost = null;
-    for (int i = 0; i < all.size(); i++) {
-      SegmentId id = all.get(i);
-      HeldSegment segment = i < limit ? former.remove(id) : null;
-      segment = segment == null && i < limit ? hold(id) : segment;
-      if (segment != null) {
-        held.add(segment);
-      } else if (lost == null && isDeleted(id) && segments.map().effective().contains(id)) {
-        lost = id;
-      }
-    }
-    CloseHelper.quietCloseAll(former.values());
-  }
-
-  private HeldSegment hold(SegmentId id) {
-    try {
-      return new HeldSegment(id, store.path(id));
-    } catch (IOException | UncheckedIOException | JournalException e) {
-      return null; // it was just pruned or deleted, or there is no free descriptor
-    }
-  }
-
-  private boolean isDeleted(SegmentId id) {
-    try {
-      SegmentQueues.dataFile(store.path(id));
-      return false;
-    } catch (NoSuchFileException | JournalException e) {
-      return true;
-    } catch (IOException | UncheckedIOException e) {
-      return false; // a disk error is reported by whoever needs the segment
-    }
-  }
-
-  /** Returns the newest segment that was deleted while it was not held, or null. */
-  Path lost() {
-    return lost == null ? null : store.path(lost);
+    List<SegmentId> all = map.effective();
+    Set<SegmentId> kept = Set.copyOf(all);
+    long oldest = all.size() > limit ? all.get(all.size() - limit).ordinal() : 0;
+    held.forEach(
+        (id, segment) -> {
+          // A segment is held before it enters the map.
+          boolean hasLeft = id.ordinal() < map.lastOrdinal() && !kept.contains(id);
+          if (hasLeft || (id.ordinal() < oldest && !segment.lacksFile())) {
+            CloseHelper.close(take(id));
+          }
+        });
   }
 
   @Override
   public void close() {
-    CloseHelper.quietCloseAll(held);
+    CloseHelper.quietCloseAll(held.values());
     held.clear();
   }
 }

@@ -1,53 +1,56 @@
 package io.hotpair.journal.writer;
 
-import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.segment.SegmentId;
 import io.hotpair.journal.segment.SegmentStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
 
 /** Deletes or archives the segments that are no longer needed. Not thread-safe. */
-final class SegmentPruner {
+final class SegmentPruner implements AutoCloseable {
+  private record Pending(SegmentId id, @Nullable HeldSegment files) {}
+
   private final SegmentStore store;
 
   /** Null if segments are deleted. */
   private final SegmentArchive archive;
 
   /** Segments that the journal no longer serves but that are still on disk, oldest first. */
-  private final Deque<SegmentId> pending = new ArrayDeque<>();
+  private final Deque<Pending> pending = new ConcurrentLinkedDeque<>();
 
   SegmentPruner(SegmentStore store, Path archive) {
     this.store = store;
     this.archive = archive == null ? null : new SegmentArchive(store, archive);
   }
 
-  /**
-   * Removes segments, oldest first. Each removal is atomic, so a crash leaves a journal without
-   * gaps.
-   */
-  void dispose(List<SegmentId> segments) throws IOException {
-    pending.addAll(segments);
-    resume();
+  /** Queues a segment, and takes over its files if they are held. */
+  void add(SegmentId segment, @Nullable HeldSegment files) {
+    pending.add(new Pending(segment, files));
   }
 
   /**
-   * Finishes any removals that failed earlier. Skipping a segment would leave a gap in both the
-   * journal and the archive.
+   * Removes the queued segments, oldest first. Each removal is atomic, so a crash leaves a journal
+   * without gaps. After a failure, the next call resumes with the same segment.
    */
   void resume() throws IOException {
-    while (!pending.isEmpty()) {
-      SegmentId segment = pending.peekFirst();
-      if (archive != null && Files.exists(store.path(segment))) {
-        archive.add(segment);
+    for (Pending next = pending.peek(); next != null; next = pending.peek()) {
+      if (archive != null && next.files() != null && next.files().lacksFile()) {
+        next.files().rewrite(Long.MAX_VALUE); // the archive must not get a gap
       }
-      if (Files.exists(store.path(segment))) {
-        DurableFiles.deleteTree(store.setAside(segment));
+      if (archive != null && Files.exists(store.path(next.id()))) {
+        archive.add(next.id());
       }
-      pending.removeFirst();
+      store.delete(next.id(), true);
+      CloseHelper.close(pending.remove().files());
     }
+  }
+
+  @Override
+  public void close() {
+    pending.forEach(each -> CloseHelper.close(each.files()));
   }
 }

@@ -36,9 +36,10 @@ public interface SegmentedJournal extends Journal {
   Agent pageToucher();
 
   /**
-   * Writes the files again that something has deleted, and returns whether there were any. It can
-   * restore only the segments that an earlier call has seen, so call it about ten times a second,
-   * from a background thread.
+   * Writes the files again that something has deleted, and returns whether there were any. Later
+   * records then go to a new segment. Of the segments that existed when the journal was opened, it
+   * can restore only those that an earlier call has seen. Call it about ten times a second, from a
+   * background thread.
    */
   default boolean rewriteDeleted() throws IOException {
     return false;

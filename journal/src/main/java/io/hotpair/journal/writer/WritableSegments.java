@@ -2,7 +2,6 @@ package io.hotpair.journal.writer;
 
 import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.disk.FreeSpace;
-import io.hotpair.journal.disk.Volume;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.segment.ForcedMark;
 import io.hotpair.journal.segment.SegmentAppender;
@@ -15,7 +14,9 @@ import io.hotpair.journal.segment.SegmentTailer;
 import io.hotpair.journal.segment.SegmentView;
 import io.hotpair.journal.segment.WriteErrors;
 import java.io.File;
+import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,11 +25,9 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
@@ -37,6 +36,14 @@ import org.agrona.DirectBuffer;
  * the owner thread, unless a method states otherwise.
  */
 public final class WritableSegments implements AutoCloseable {
+  private static final int MAX_ATTEMPTS = 20;
+
+  /** The header, the mark, and Chronicle's data and metadata. */
+  private static final int FILES = 4;
+
+  private static final Pattern MISSING =
+      Pattern.compile("No such file|has 0 data files|is missing");
+
   private final SegmentStore store;
   private final int blockBytes;
   private final FreeSpace space;
@@ -45,16 +52,16 @@ public final class WritableSegments implements AutoCloseable {
   private final SegmentPruner pruner;
   private final SpareSlot spare;
   private final WriteErrors errors;
-  private final CreatedSegments created;
+  private final HeldSegments held;
   private final AtomicReference<List<Unforced>> unforced = new AtomicReference<>(List.of());
   private final Queue<AutoCloseable> left = new ConcurrentLinkedQueue<>();
   private final ReentrantLock removal = new ReentrantLock();
   private final ReentrantLock rewriting = new ReentrantLock();
-  private final ReadWriteLock opening = new ReentrantReadWriteLock();
   private volatile boolean isRemovalDue;
   private volatile boolean isMaintained;
   private volatile boolean isClosed;
   private volatile SegmentAppender appender;
+  private HeldSegment active;
   private volatile Exception preallocationFailure;
 
   /** A former active segment. Its file stays open until it has been fsynced. */
@@ -74,7 +81,7 @@ public final class WritableSegments implements AutoCloseable {
     this.blockBytes = blockBytes;
     space = FreeSpace.of(store.journalDirectory(), minFreeBytes);
     this.errors = errors;
-    created = new CreatedSegments(Volume.of(store.journalDirectory()));
+    held = new HeldSegments(store);
     spare = new SpareSlot(store, space, errors);
   }
 
@@ -141,6 +148,11 @@ public final class WritableSegments implements AutoCloseable {
       forceBefore();
     }
     removeSuperseded();
+    continueAfter(epochs, lastSequence);
+  }
+
+  /** Starts a new segment at once. Any later record in the active segment is truncated. */
+  void continueAfter(EpochTable epochs, long lastSequence) throws IOException {
     switchTo(nextId(epochs, lastSequence, false), epochs);
     isRemovalDue = true;
   }
@@ -197,6 +209,17 @@ public final class WritableSegments implements AutoCloseable {
     }
   }
 
+  /** Creates a spare for {@link #continueAfter}, which rewrites its header. Thread-safe. */
+  void prepareSpare() throws IOException {
+    held.restoreDirectory();
+    spare.make(map.get().last(), new SegmentHeader(blockBytes, bootId, new EpochTable()), false);
+  }
+
+  /** The disk does not show what a segment supersedes while that segment is deleted. */
+  void onRewritten() {
+    isRemovalDue = true;
+  }
+
   /** Returns why the spare segment could not be created, or null. Thread-safe. */
   Exception preallocationFailure() {
     return preallocationFailure;
@@ -227,8 +250,8 @@ public final class WritableSegments implements AutoCloseable {
 
   /** Removes the segments that a truncation or a reset has superseded. */
   void removeSuperseded() throws IOException {
-    if (!isRemovalDue || !removal.tryLock()) {
-      return; // nothing is due, or another thread is removing segments
+    if (!removal.tryLock()) {
+      return; // another thread is removing segments
     }
     try {
       if (rewriting.tryLock()) {
@@ -244,6 +267,7 @@ public final class WritableSegments implements AutoCloseable {
   }
 
   private void removeSupersededLocked() throws IOException {
+    held.release(map.get());
     if (isRemovalDue) {
       isRemovalDue = false;
       List<SegmentId> superseded = new ArrayList<>(store.list().superseded());
@@ -252,7 +276,6 @@ public final class WritableSegments implements AutoCloseable {
       superseded.removeAll(map.get().effective());
       // The superseding segment must be durable before the old segments are removed.
       store.forceNames();
-      awaitOpeningCursors();
       store.remove(superseded);
     }
   }
@@ -316,7 +339,7 @@ public final class WritableSegments implements AutoCloseable {
       SegmentAppender made = null;
       try {
         if (attempt > 1) {
-          created.restoreParent(store.path(next));
+          held.restoreDirectory();
           store.discard(next);
         }
         made = mayUseSpare ? spare.activate(next, header) : null;
@@ -324,20 +347,31 @@ public final class WritableSegments implements AutoCloseable {
           store.create(next, header);
           made = SegmentAppender.open(store.path(next), blockBytes, space, errors);
         }
-        created.hold(next, store.path(next));
+        active = held.hold(next); // before the segment gets a record
+        if (active.fileCount() < FILES) {
+          throw new NoSuchFileException(store.path(next).toString());
+        }
         return made;
       } catch (IOException | RuntimeException e) {
         CloseHelper.quietClose(made);
-        if (!created.mayRetry(e, attempt)) {
+        if (attempt == MAX_ATTEMPTS || !isDeletion(e)) {
           throw e;
         }
       }
     }
   }
 
-  /** Returns the segments that are held since their creation. Thread-safe. */
-  CreatedSegments created() {
-    return created;
+  private static boolean isDeletion(Throwable failure) {
+    return failure != null
+        && (failure instanceof NoSuchFileException
+            || failure instanceof FileNotFoundException
+            || MISSING.matcher(String.valueOf(failure.getMessage())).find()
+            || isDeletion(failure.getCause()));
+  }
+
+  /** Returns the segments' open files. Thread-safe. */
+  HeldSegments held() {
+    return held;
   }
 
   /** Fsyncs up to an appended record, and returns its sequence number. Thread-safe. */
@@ -396,11 +430,11 @@ public final class WritableSegments implements AutoCloseable {
           // Update the map first, so that a cursor that finds a segment missing also sees a changed
           // map.
           map.updateAndGet(now -> now.without(gone));
+          gone.forEach(segment -> pruner.add(segment, held.take(segment)));
         } finally {
           rewriting.unlock();
         }
-        awaitOpeningCursors();
-        pruner.dispose(gone);
+        pruner.resume();
       }
     } finally {
       removal.unlock();
@@ -408,17 +442,17 @@ public final class WritableSegments implements AutoCloseable {
   }
 
   /**
-   * Waits for the cursors that may have seen an earlier map. Chronicle blocks for up to 40 seconds
-   * if a segment vanishes while it is being opened, and a primary's sequencing thread opens
-   * segments.
+   * Appends an entry. Returns false if the active segment is sealed: the caller must then {@link
+   * #continueAfter} its last record, and append the entry again.
    */
-  private void awaitOpeningCursors() {
-    opening.writeLock().lock();
-    opening.writeLock().unlock();
-  }
-
-  void append(DirectBuffer buffer, int offset, int length) {
+  boolean append(DirectBuffer buffer, int offset, int length) {
+    if (active.isSealed()) {
+      return false;
+    }
     appender.append(buffer, offset, length);
+    // Chronicle ends an append with a compare-and-set, which orders the entry before this read. So
+    // either this read sees the seal, or the copy that follows the seal has the entry.
+    return !active.isSealed();
   }
 
   void force(long lastSequence) throws IOException {
@@ -473,13 +507,8 @@ public final class WritableSegments implements AutoCloseable {
       }
 
       @Override
-      public boolean ifPresent(SegmentId segment, BooleanSupplier action) {
-        opening.readLock().lock();
-        try {
-          return map.get().effective().contains(segment) && action.getAsBoolean();
-        } finally {
-          opening.readLock().unlock();
-        }
+      public SegmentTailer open(SegmentId segment) throws IOException {
+        return held.open(segment);
       }
 
       @Override
@@ -499,6 +528,6 @@ public final class WritableSegments implements AutoCloseable {
     isClosed = true;
     closeLeft();
     unforced.getAndSet(List.of()).forEach(one -> one.file().close());
-    CloseHelper.closeAll(spare, appender, created);
+    CloseHelper.closeAll(spare, appender, held, pruner);
   }
 }

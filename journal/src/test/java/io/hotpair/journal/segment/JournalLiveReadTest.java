@@ -20,8 +20,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import net.openhft.chronicle.queue.ChronicleQueue;
-import net.openhft.chronicle.queue.ExcerptTailer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,10 +84,7 @@ class JournalLiveReadTest {
   @Test
   void shouldNotBringBackASegmentThatWasRemoved() {
     Path removed = directory.resolve("00000001-e0-s1");
-    try (ChronicleQueue queue = SegmentQueues.readOnly(removed, JournalFixture.BLOCK_BYTES);
-        ExcerptTailer tailer = queue.createTailer()) {
-      assertFalse(tailer.moveToIndex(SegmentQueues.index(0)));
-    }
+    assertFails(JournalException.class, () -> SegmentTailer.open(removed, 1), "is missing");
     assertFalse(Files.exists(removed));
   }
 

@@ -99,7 +99,7 @@ class PowerFailureTest {
     // Only the index leads past this hole.
     JournalFiles.zero(segment, JournalFiles.positionOf(segment, 10), PAGE);
 
-    try (SegmentTailer tailer = new SegmentTailer(segment, 1)) {
+    try (SegmentTailer tailer = SegmentTailer.open(segment, 1)) {
       assertTrue(tailer.seek(3_000));
     }
   }

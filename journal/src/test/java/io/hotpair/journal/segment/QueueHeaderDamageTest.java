@@ -1,9 +1,7 @@
 package io.hotpair.journal.segment;
 
-import static io.hotpair.testing.TextAssertions.assertContains;
 import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
@@ -15,7 +13,6 @@ import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.List;
@@ -32,33 +29,26 @@ class QueueHeaderDamageTest {
   /** The headers are: empty, incomplete, too short, too long, and followed by a wrong field. */
   @ParameterizedTest
   @ValueSource(strings = {"00000000", "980000c0", "00000040", "98001040", "98000040b90678"})
-  void shouldNameACorruptFileAndARemedyThatWorks(String start) throws IOException {
+  void shouldReadEveryRecordDespiteCorruptMetadata(String start) throws IOException {
     List<Path> files = writeTwoSegments("metadata.cq4t");
     Files.write(files.get(0), HexFormat.of().parseHex(start), StandardOpenOption.WRITE);
 
-    String message = assertFails(JournalException.class, this::readEpochs);
-    assertTrue(message.startsWith(files.get(0) + " is corrupt"), message);
-
-    Files.copy(files.get(1), files.get(0), StandardCopyOption.REPLACE_EXISTING);
     assertEquals(List.of(1L, 1L, 1L), readEpochs());
   }
 
-  /** Chronicle throws a checked exception here without declaring it. */
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void shouldReportACorruptHeaderOfTheDataFileAsDamage(int segment) throws IOException {
+  void shouldReadEveryRecordDespiteACorruptHeaderOfTheDataFile(int segment) throws IOException {
     Path file = writeTwoSegments(".cq4").get(segment);
     byte[] content = Files.readAllBytes(file);
     content[8] = 'x'; // within the field name "header"
     Files.write(file, content);
 
-    String message = assertFails(JournalException.class, this::readEpochs);
-
-    assertContains(message, file.getParent() + " is damaged");
+    assertEquals(List.of(1L, 1L, 1L), readEpochs());
   }
 
   @ParameterizedTest
-  @CsvSource({"16, states a length", "28, the segment ends before it"})
+  @CsvSource({"16, WRONG_LENGTH", "28, the segment ends before it"})
   void shouldNotReadAnEntryThatIsLongerThanAnyRecordOrTheFile(int bit, String cause)
       throws IOException {
     Path file = writeTwoSegments(".cq4").get(0);

@@ -1,54 +1,72 @@
 package io.hotpair.journal.writer;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.journal.JournalCursor;
+import io.hotpair.journal.JournalException;
 import io.hotpair.journal.JournalFixture;
+import io.hotpair.journal.segment.SegmentCursor;
 import io.hotpair.journal.segment.SegmentId;
-import io.hotpair.journal.segment.SegmentStore;
+import io.hotpair.journal.segment.SegmentMap;
+import io.hotpair.journal.segment.SegmentTailer;
 import io.hotpair.journal.segment.SegmentView;
-import io.hotpair.journal.segment.WriteErrors;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Chronicle blocks for seconds if a segment vanishes while it is being opened. */
 class PruneRaceTest {
   @Test
-  void shouldKeepASegmentWhileACursorOpensIt(@TempDir Path directory) throws Exception {
+  void shouldReportPruningIfASegmentGoesWhileACursorOpensIt(@TempDir Path directory)
+      throws IOException {
     try (ChronicleJournal journal =
         ChronicleJournal.open(JournalFixture.context(directory).segmentMaxRecords(10))) {
       new JournalFixture().append(journal, 1, 8, 25);
     }
-    SegmentStore store = new SegmentStore(directory);
-    SegmentId oldest = store.list().holding(1);
-    try (WritableSegments segments =
-        new WritableSegments(store, store.list(), 1 << 20, 0, null, new WriteErrors(directory))) {
-      SegmentView view = segments.view(() -> 25);
-      FutureTask<Void> pruning =
-          new FutureTask<>(
-              () -> {
-                segments.prune(20);
-                return null;
-              });
-      Thread pruner = new Thread(pruning);
+    try (WritableSegments segments = JournalFixture.segments(directory, 1 << 20);
+        JournalCursor cursor = new SegmentCursor(new PruningView(segments), 1)) {
+      Path oldest = JournalFixture.path(directory, segments.map().holding(1));
 
-      assertTrue(
-          view.ifPresent(
-              oldest,
-              () -> {
-                pruner.start();
-                while (pruner.isAlive() && pruner.getState() != Thread.State.WAITING) {
-                  Thread.onSpinWait();
-                }
-                return Files.exists(store.path(oldest));
-              }));
+      assertFalse(cursor.next());
 
-      pruning.get();
-      assertFalse(Files.exists(store.path(oldest)));
-      assertFalse(view.ifPresent(oldest, () -> true));
+      assertFails(JournalException.class, cursor::next, "was pruned up to record 20");
+      assertFalse(Files.exists(oldest));
+    }
+  }
+
+  /** Prunes after the cursor has chosen its segment. */
+  private record PruningView(WritableSegments writable) implements SegmentView {
+    @Override
+    public SegmentTailer open(SegmentId segment) throws IOException {
+      writable.prune(20);
+      return writable.held().open(segment);
+    }
+
+    @Override
+    public long lastSequence() {
+      return 25;
+    }
+
+    @Override
+    public SegmentMap segments() {
+      return writable.map();
+    }
+
+    @Override
+    public Path path(SegmentId segment) {
+      return Path.of(segment.name());
+    }
+
+    @Override
+    public boolean isGone(SegmentId segment) {
+      return false;
+    }
+
+    @Override
+    public void release(SegmentTailer tailer) {
+      tailer.close();
     }
   }
 }

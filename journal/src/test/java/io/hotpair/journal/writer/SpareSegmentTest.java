@@ -17,8 +17,10 @@ import io.hotpair.journal.segment.WriteErrors;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -65,9 +67,28 @@ class SpareSegmentTest {
     return found;
   }
 
+  /** Leaves out the read-only descriptors that keep a segment in case it is deleted. */
+  private List<String> writableFiles(String segment) throws IOException {
+    List<String> found = new ArrayList<>();
+    for (String file : openFiles(segment)) {
+      if (Files.getPosixFilePermissions(OPEN_FILES.resolve(file), LinkOption.NOFOLLOW_LINKS)
+          .contains(PosixFilePermission.OWNER_WRITE)) {
+        found.add(file);
+      }
+    }
+    return found;
+  }
+
   private boolean isMapped(String segment) throws IOException {
+    return mappings(segment) > 0;
+  }
+
+  private long mappings(String segment) throws IOException {
     String parent = temp.toRealPath().resolve("segments").resolve(segment).toString();
-    return Files.readString(Path.of("/proc/self/maps")).contains(parent);
+    return Files.readString(Path.of("/proc/self/maps"))
+        .lines()
+        .filter(line -> line.contains(parent))
+        .count();
   }
 
   @Test
@@ -75,15 +96,14 @@ class SpareSegmentTest {
     try (ChronicleJournal journal = open()) {
       fixture.append(journal, 1, 10, 20);
       journal.maintain();
-      List<String> own = openFiles("00000001-");
+      long own = mappings("00000001-");
       JournalCursor cursor = journal.cursor(1);
       assertTrue(cursor.next());
-      List<String> withCursor = openFiles("00000001-");
-      assertTrue(withCursor.size() > own.size(), own + " and then " + withCursor);
+      assertEquals(own + 1, mappings("00000001-"));
       cursor.close();
-      assertEquals(withCursor, openFiles("00000001-"));
+      assertEquals(own + 1, mappings("00000001-"));
       journal.maintain();
-      assertEquals(own, openFiles("00000001-"));
+      assertEquals(own, mappings("00000001-"));
     }
   }
 
@@ -92,17 +112,18 @@ class SpareSegmentTest {
     JournalCursor last;
     try (ChronicleJournal journal = open()) {
       fixture.append(journal, 1, 10, 20);
-      List<String> own = openFiles("00000001-");
+      long own = mappings("00000001-");
       JournalCursor cursor = journal.cursor(1);
       assertTrue(cursor.next());
       cursor.close();
-      assertEquals(own, openFiles("00000001-"));
+      assertEquals(own, mappings("00000001-"));
       journal.maintain();
       last = journal.cursor(1);
       assertTrue(last.next());
     }
     last.close();
     assertEquals(List.of(), openFiles("00000001-"), "after the journal was closed");
+    assertFalse(isMapped("00000001-"));
   }
 
   @Test
@@ -113,11 +134,11 @@ class SpareSegmentTest {
       List<String> ahead = openFiles(".tmp-spare");
       assertFalse(ahead.isEmpty());
       fixture.append(journal, 1, 10, 50);
-      assertEquals(ahead, openFiles("00000002-"), "the same files, under the segment's name");
-      assertFalse(openFiles("00000001-").isEmpty());
+      assertEquals(ahead, writableFiles("00000002-"), "the same files, under the segment's name");
+      assertFalse(writableFiles("00000001-").isEmpty());
       assertTrue(isMapped("00000001-"));
       journal.maintain();
-      assertEquals(List.of(), openFiles("00000001-"));
+      assertEquals(List.of(), writableFiles("00000001-"));
       assertFalse(isMapped("00000001-"));
       fixture.append(journal, 1, 10, 30);
       assertEquals(140, JournalFixture.readEpochs(journal).size());
@@ -148,10 +169,10 @@ class SpareSegmentTest {
         fixture.append(journal, epoch, 10, 30);
         journal.cut(journal.lastSequence() - 10);
       }
-      int open = openFiles("").size();
+      int open = writableFiles("").size();
       fixture.append(journal, 21, 10, 5);
       journal.cut(journal.lastSequence() - 1);
-      assertTrue(openFiles("").size() <= open, "no more than after the cut before");
+      assertTrue(writableFiles("").size() <= open, "no more than after the cut before");
     }
     assertEquals(List.of(), openFiles(""));
   }

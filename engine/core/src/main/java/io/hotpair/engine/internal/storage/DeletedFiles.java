@@ -35,6 +35,7 @@ public final class DeletedFiles implements Agent {
   private final AdapterLog log;
   private final Path directory;
   private boolean isFailing;
+  private boolean isReportDue;
   private long retryNs = System.nanoTime();
 
   public DeletedFiles(NodeStorage files, NodeDirectory membership, StoredViewFile view) {
@@ -52,7 +53,10 @@ public final class DeletedFiles implements Agent {
       return 0;
     }
     try {
-      rewrite(false);
+      // A deletion can still be in progress, so only a check that finds nothing ends a rewrite.
+      if (!rewrite(false) || !rewrite(false)) {
+        reportIfDue();
+      }
       isFailing = false;
       Path lost = null;
       for (SegmentedJournal each : files.logs()) {
@@ -75,35 +79,44 @@ public final class DeletedFiles implements Agent {
     return 0;
   }
 
-  /** One log's failure must not hold the other up. */
-  private void rewrite(boolean isLast) throws IOException {
+  /** Returns whether any file was deleted. One log's failure must not hold the other up. */
+  private boolean rewrite(boolean isLast) throws IOException {
     List<IOException> failures = new ArrayList<>();
+    boolean isAnyDeleted = false;
     for (SegmentedJournal each : files.logs()) {
       try {
-        onChecked(isLast ? each.rewriteDeletedFinally() : each.rewriteDeleted());
+        isAnyDeleted |= onChecked(isLast ? each.rewriteDeletedFinally() : each.rewriteDeleted());
       } catch (IOException | RuntimeException e) {
         failures.add(new IOException(e.getMessage(), e));
       }
     }
-    onChecked(snapshots.rewriteDeleted());
+    isAnyDeleted |= onChecked(snapshots.rewriteDeleted());
     if (!failures.isEmpty()) {
       throw failures.get(0); // the other files would vouch for records that are not there
     }
-    onChecked(view.rewriteDeleted());
-    onChecked(membership.rewriteDeleted());
+    isAnyDeleted |= onChecked(view.rewriteDeleted());
+    return onChecked(membership.rewriteDeleted()) || isAnyDeleted;
   }
 
-  private void onChecked(boolean wasDeleted) {
+  private boolean onChecked(boolean wasDeleted) {
     if (wasDeleted) {
+      isReportDue = true;
       membership.readLockAgain();
+    }
+    return wasDeleted;
+  }
+
+  private void reportIfDue() {
+    if (isReportDue) {
+      isReportDue = false;
       log.notices()
           .report(
               NoticeCode.FILES_DELETED,
               NOTICE,
               "Files in "
                   + directory
-                  + " were deleted. The node writes them again, and keeps serving. Find and stop"
-                  + " what deletes them.");
+                  + " were deleted. The node has written them again, and keeps serving. Find and"
+                  + " stop what deletes them.");
     }
   }
 
@@ -127,6 +140,7 @@ public final class DeletedFiles implements Agent {
     for (int attempt = 0; attempt < LAST_ATTEMPTS; attempt++) {
       try {
         rewrite(true);
+        reportIfDue();
         break;
       } catch (IOException | RuntimeException e) {
         raiseMissing(e.getMessage());

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.storage;
 
 import io.hotpair.engine.internal.snapshot.BaselineFile;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.disk.HeldFile;
 import io.hotpair.journal.disk.Volume;
 import java.io.File;
@@ -15,6 +16,9 @@ import org.agrona.CloseHelper;
 
 /** Keeps the newest snapshot open, and writes it again if it is deleted. Not thread-safe. */
 final class HeldSnapshots implements AutoCloseable {
+  /** A restart deletes such files. */
+  private static final String DRAFT_PREFIX = DurableFiles.ASIDE_PREFIX + "rewritten-";
+
   private final SnapshotStore store;
   private final File directory;
   private SnapshotStore.Newest followed;
@@ -45,13 +49,14 @@ final class HeldSnapshots implements AutoCloseable {
   }
 
   private boolean rewrite(HeldFile file) throws IOException {
-    Path draft = file.writeDraft(store.directory());
+    Path draft = store.directory().resolve(DRAFT_PREFIX + file.path().getFileName());
+    file.copyTo(draft, Long.MAX_VALUE);
     synchronized (store) { // the store moves and deletes snapshots under this lock
       if (!store.newest().equals(followed)) {
         Files.delete(draft); // the node itself has removed or replaced the snapshot
         return false;
       }
-      file.install(draft);
+      DurableFiles.rename(draft, file.path());
     }
     file.holdCopy();
     return true;
