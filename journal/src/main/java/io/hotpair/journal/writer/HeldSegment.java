@@ -3,6 +3,7 @@ package io.hotpair.journal.writer;
 import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.disk.HeldFile;
 import io.hotpair.journal.disk.Volume;
+import io.hotpair.journal.segment.RewriteDrafts;
 import io.hotpair.journal.segment.SegmentQueues;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,7 +75,7 @@ final class HeldSegment implements AutoCloseable {
    */
   void rewrite(long end) throws IOException {
     List<HeldFile> due = files.stream().filter(it -> it.isDeleted() || it.isReplaced()).toList();
-    Path draft = directory.resolveSibling(DurableFiles.ASIDE_PREFIX + directory.getFileName() + "~");
+    Path draft = RewriteDrafts.of(directory);
     volume.createDirectories(draft);
     try {
       for (HeldFile file : due) {

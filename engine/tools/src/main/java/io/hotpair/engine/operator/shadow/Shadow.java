@@ -15,6 +15,7 @@ import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.SkipTable;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.scan.JournalScan;
+import io.hotpair.journal.segment.RewriteDrafts;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -166,6 +167,7 @@ public final class Shadow implements AutoCloseable {
       return scan.next();
     } catch (JournalException e) {
       scan.close();
+      RewriteDrafts.await(plan.directory());
       scan = JournalScan.open(plan.directory(), sequence + 1);
       if (scan.firstSequence() > sequence + 1) {
         scan.close(); // The next record was pruned before it could be read.

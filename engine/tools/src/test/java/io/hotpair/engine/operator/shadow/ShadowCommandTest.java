@@ -1,5 +1,6 @@
 package io.hotpair.engine.operator.shadow;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -26,6 +27,8 @@ import io.hotpair.engine.replay.JournalMaker;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.journal.record.SkipTable;
 import io.hotpair.journal.record.SkipTable.Skip;
+import io.hotpair.journal.segment.RewriteDrafts;
+import io.hotpair.journal.segment.SegmentQueues;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.testing.LongStateService;
 import io.hotpair.testing.TestFiles;
@@ -35,6 +38,7 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -245,6 +249,35 @@ class ShadowCommandTest {
         }
         committed.set(maker.journal().lastSequence());
         assertEquals(committed.get() - 50, shadow.run(1_000));
+        assertEquals(0, shadow.differences());
+      }
+    }
+  }
+
+  @Test
+  void shouldWaitWhileTheNodeWritesDeletedSegmentsAgain() throws Exception {
+    Path journal = directory.resolve("journal");
+    ServiceKind tally = ServiceKind.of(ServiceJar.TALLY, ServiceJar.tally(directory).toString());
+    UnsafeBuffer number = new UnsafeBuffer(new byte[Long.BYTES]);
+    try (JournalMaker maker = JournalMaker.open(journal, 0, 1 << 20, 40)) {
+      maker.epoch().rules(ReplicatedState.RULES, 1).session(7);
+      for (int i = 1; i <= 97; i++) {
+        maker.operation(7, i, number, Long.BYTES);
+      }
+      Shadow.Plan plan = new Shadow.Plan(journal, tally, tally, 64, -1, () -> 100, Pacer.none());
+      try (Shadow shadow = new Shadow(plan, new PrintWriter(Writer.nullWriter()))) {
+        assertEquals(10, shadow.run(10));
+        Path second = journal.resolve("segments/00000002-e1-s41");
+        Files.delete(SegmentQueues.dataFile(second));
+        Files.createDirectory(RewriteDrafts.of(second)); // the node has begun to copy
+        FutureTask<Integer> rest = new FutureTask<>(() -> shadow.run(1_000));
+        Thread reader = new Thread(rest);
+        reader.start();
+        await("the wait", () -> rest.isDone() || reader.getState() == Thread.State.TIMED_WAITING);
+
+        assertTrue(maker.journal().rewriteDeleted());
+
+        assertEquals(90, rest.get());
         assertEquals(0, shadow.differences());
       }
     }
