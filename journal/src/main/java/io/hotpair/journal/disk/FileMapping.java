@@ -6,7 +6,9 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import net.openhft.chronicle.core.OS;
 
-/** A read-only mapping of a whole file. It outlives the file's name and descriptor. Close it once. */
+/**
+ * A read-only mapping of a whole file. It outlives the file's name and descriptor. Close it once.
+ */
 public record FileMapping(long address, long length) implements AutoCloseable {
   static {
     ChronicleStart.ensure();

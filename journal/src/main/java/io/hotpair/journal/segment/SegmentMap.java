@@ -10,24 +10,26 @@ import java.util.List;
  * supersedes all earlier segments. Immutable.
  */
 public final class SegmentMap {
-  private final List<SegmentId> effective = new ArrayList<>();
+  private final List<SegmentId> effective;
   private final List<SegmentId> superseded = new ArrayList<>();
   private final long lastOrdinal;
 
   public SegmentMap(List<SegmentId> segments) {
     List<SegmentId> descending =
         segments.stream().sorted(Comparator.comparingLong(SegmentId::ordinal).reversed()).toList();
+    List<SegmentId> kept = new ArrayList<>();
     long bound = Long.MAX_VALUE;
     boolean isBaseFound = false;
     for (SegmentId segment : descending) {
       if (!isBaseFound && segment.firstSequence() < bound) {
         bound = segment.firstSequence();
-        effective.add(0, segment);
+        kept.add(0, segment);
       } else {
         superseded.add(0, segment);
       }
       isBaseFound |= segment.isBase();
     }
+    effective = List.copyOf(kept);
     lastOrdinal = descending.isEmpty() ? 0 : descending.get(0).ordinal();
   }
 
@@ -56,7 +58,7 @@ public final class SegmentMap {
 
   /** Returns the segments that are not superseded, in order. */
   public List<SegmentId> effective() {
-    return List.copyOf(effective);
+    return effective;
   }
 
   /**

@@ -53,18 +53,16 @@ final class SegmentRewriter {
       SegmentId id = all.get(all.size() - 1 - age);
       HeldSegment segment = held.get(id);
       if (segment == null) {
-        if (!isPresent(id, age < held.limit) && newestLost == null) {
+        if (checksUntilFull <= 0 && !isPresent(id, age < held.limit) && newestLost == null) {
           newestLost = store.path(id);
         }
       } else if (segment.lacksFile() || (age == 0 && segment.data().isReplaced())) {
-        checksUntilFull = 0;
+        checksUntilFull = 0; // until a check finds nothing
         isAnyDeleted |= rewrite(id, segment, isLast);
       }
     }
-    if (checksUntilFull <= 0 || newestLost != null) {
-      lost = newestLost;
-    }
     if (checksUntilFull <= 0 && !isAnyDeleted) {
+      lost = newestLost;
       checksUntilFull = CHECKS_PER_FULL_CHECK;
     }
     return isAnyDeleted;

@@ -215,7 +215,8 @@ class RepairTest {
     assertNull(pair.failure(node));
 
     Path files = pair.journal(node);
-    await("every record on the disk", () -> lastOnDisk(files) == pair.replica(node).held());
+    long held = pair.replica(node).held();
+    assertTrue(JournalReader.open(files).lastSequence() >= held, "every record has a name at once");
     pair.stop(node);
     pair.start(node); // as the only member, it must prove its directory
     offer(1);
@@ -270,14 +271,6 @@ class RepairTest {
       embedded.submit(operation, Duration.ofMinutes(1)).join();
     }
     followUntil("every output", () -> received == offered);
-  }
-
-  private static long lastOnDisk(Path files) {
-    try {
-      return JournalReader.open(files).lastSequence();
-    } catch (JournalException e) {
-      return 0; // a surviving mark is ahead of the copy
-    }
   }
 
   private boolean hasNotice(int node, NoticeCode code) {

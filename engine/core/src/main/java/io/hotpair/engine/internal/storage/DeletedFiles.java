@@ -54,7 +54,11 @@ public final class DeletedFiles implements Agent {
     }
     try {
       // A deletion can still be in progress, so only a check that finds nothing ends a rewrite.
-      if (!rewrite(false) || !rewrite(false)) {
+      boolean isAnyDeleted = rewrite(false);
+      if (isAnyDeleted) {
+        isAnyDeleted = rewrite(false);
+      }
+      if (!isAnyDeleted) {
         reportIfDue();
       }
       isFailing = false;
