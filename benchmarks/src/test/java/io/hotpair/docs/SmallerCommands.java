@@ -40,6 +40,7 @@ final class SmallerCommands {
           ".* drill --restore", // RestoreDrillIT
           ".* (drill --sites|switch --to) .*", // need two sites: SitesIT
           ".* skip .*", // needs a failed service
+          ".* accept-replay .*", // needs a changed service: AcceptReplayCommandTest
           ".* --breaks", // takes minutes; InjectedBugsTest
           ".* (soak|matrix) .*", // take minutes; FaultMatrixIT
           ".* (soak|matrix)",

@@ -24,7 +24,15 @@ final class CommandGroups {
               "Maintain", List.of("move", "switch", "drain", "snapshot", "backup", "journal")),
           new Group(
               "Recover",
-              List.of("promote", "accept", "restore", "resume", "skip", "rules", "wire")),
+              List.of(
+                  "promote",
+                  "accept",
+                  "restore",
+                  "resume",
+                  "skip",
+                  "accept-replay",
+                  "rules",
+                  "wire")),
           new Group("Test a service", List.of("dev", "check", "shadow", "load")),
           new Group(
               "Test and plan for failures",

@@ -12,6 +12,7 @@ import io.hotpair.engine.lab.commands.SimulateCommand;
 import io.hotpair.engine.lab.commands.SoakCommand;
 import io.hotpair.engine.lab.commands.TrialCommand;
 import io.hotpair.engine.operator.commands.AcceptCommand;
+import io.hotpair.engine.operator.commands.AcceptReplayCommand;
 import io.hotpair.engine.operator.commands.BackupCommand;
 import io.hotpair.engine.operator.commands.ConsoleCommand;
 import io.hotpair.engine.operator.commands.DrainCommand;
@@ -86,6 +87,7 @@ import picocli.CommandLine.Command;
       ResumeCommand.class,
       WireCommand.class,
       SkipCommand.class,
+      AcceptReplayCommand.class,
       PlanCommand.class,
       JournalCommand.class,
       SimulateCommand.class,

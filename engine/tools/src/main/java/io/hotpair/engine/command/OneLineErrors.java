@@ -7,6 +7,7 @@ import io.hotpair.engine.internal.host.NativeAccess;
 import io.hotpair.engine.internal.host.OutOfMemory;
 import io.hotpair.engine.internal.operator.NotDoneException;
 import io.hotpair.engine.internal.text.Spelling;
+import io.hotpair.engine.kernel.node.pipeline.ReplayMismatchException;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
 import io.hotpair.engine.process.CommandException;
@@ -119,6 +120,7 @@ public final class OneLineErrors {
         || error instanceof NativeAccess.UnavailableException
         || error instanceof NotDoneException
         || error instanceof RegisterException
+        || error instanceof ReplayMismatchException
         || error instanceof SnapshotException
         || error instanceof TransportException;
   }

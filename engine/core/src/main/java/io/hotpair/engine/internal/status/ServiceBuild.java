@@ -42,8 +42,30 @@ public record ServiceBuild(
     }
   }
 
+  /**
+   * Returns the checksum of the class's jar, or else of its class file. Builds that differ only
+   * elsewhere count as one.
+   */
+  public static String fingerprint(Class<?> type) {
+    String sha256 = of(type, 0).sha256();
+    if (sha256 == null) {
+      InputStream bytes =
+          type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class");
+      sha256 = bytes == null ? null : checksum(bytes);
+    }
+    return sha256 == null ? "unknown" : sha256;
+  }
+
   private static @Nullable String checksum(File jar) {
-    try (InputStream bytes = new FileInputStream(jar)) {
+    try {
+      return checksum(new FileInputStream(jar));
+    } catch (IOException e) {
+      return null;
+    }
+  }
+
+  private static @Nullable String checksum(InputStream bytes) {
+    try (bytes) {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
       new DigestInputStream(bytes, digest).transferTo(OutputStream.nullOutputStream());
       return HexFormat.of().formatHex(digest.digest());

@@ -1,87 +1,156 @@
 package io.hotpair.engine.internal.storage;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.READ;
-import static java.nio.file.StandardOpenOption.WRITE;
-
-import io.hotpair.engine.kernel.node.pipeline.DigestLog;
+import io.hotpair.engine.internal.snapshot.Disk;
+import io.hotpair.engine.internal.snapshot.LocalDisk;
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
+import io.hotpair.engine.kernel.model.StoredDigest;
+import io.hotpair.journal.disk.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Stores one of a node's digests each second, so that an audit can confirm a period without a
- * replay up to the next snapshot. The node never depends on this file, so it has no checksum and no
- * fsync.
+ * A node's stored digests. A replay is compared with them (S9), and an audit confirms a period with
+ * them. Appends are not fsynced, because a missing or damaged entry is no mismatch.
+ *
+ * <p>The file consists of cells of 16 bytes. An entry's first cell has the sequence and the digest.
+ * From rules version 11, a second cell has the negated epoch, the hash of the history, and a
+ * checksum of the entry. The sign tells the cells apart, so the files of earlier releases need no
+ * migration, and damage affects only the entries that it touches.
  */
 @NullMarked
 public final class DigestFile {
-  static final int MAX_ENTRIES = 1 << 15;
+  static final String NAME = "DIGESTS";
 
-  private static final String NAME = "DIGESTS";
-  private static final int ENTRY_LENGTH = 2 * Long.BYTES;
-  private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+  private static final int CELL_LENGTH = 2 * Long.BYTES;
+  private static final int ENTRY_LENGTH = 2 * CELL_LENGTH;
+  private static final int CHECKED_LENGTH = ENTRY_LENGTH - Integer.BYTES;
 
+  private final Disk disk;
   private final Path file;
-  private long storedSequence;
-  private long nextNs = System.nanoTime();
+  private final Limit limit;
+  private final int maxEntries;
 
-  public DigestFile(Path directory) {
+  DigestFile(Disk disk, Path directory, Limit limit) {
+    this.disk = disk;
+    this.limit = limit;
+    maxEntries = limit.intValue();
     file = directory.resolve(NAME);
   }
 
-  /** Stores the latest digest if it is new, and one is due. */
-  public void onDuty(DigestLog digests, long nowNs) {
-    long sequence = digests.lastSequence();
-    long digest = digests.digest(sequence);
-    if (sequence != storedSequence && digest != DigestLog.NONE && nowNs - nextNs >= 0) {
-      storedSequence = sequence;
-      nextNs = nowNs + INTERVAL_NS;
-      append(sequence, digest);
+  void append(StoredDigest digest) throws IOException {
+    if (disk.length(file) + ENTRY_LENGTH > maxLength()) {
+      limit.onReached();
+      replace(thinned(entries()));
+    }
+    try (Disk.OpenFile open = disk.openToWrite(file)) {
+      open.write(encode(List.of(digest)), disk.length(file) / CELL_LENGTH * CELL_LENGTH);
     }
   }
 
-  void append(long sequence, long digest) {
-    try (FileChannel channel = FileChannel.open(file, CREATE, READ, WRITE)) {
-      long count = channel.size() / ENTRY_LENGTH;
-      if (count >= MAX_ENTRIES) {
-        count = thinOut(channel);
-      }
-      channel.write(allocate(1).putLong(sequence).putLong(digest).flip(), count * ENTRY_LENGTH);
-    } catch (IOException e) {
-      // An audit then replays further. The journal reports a full or failed disk.
-    }
+  private long maxLength() {
+    return (long) maxEntries * ENTRY_LENGTH;
   }
 
-  /** Keeps at most half of the entries, evenly spread over the records. Returns their number. */
-  private static long thinOut(FileChannel channel) throws IOException {
-    ByteBuffer entries = allocate(MAX_ENTRIES);
-    channel.read(entries, 0);
-    long last = entries.getLong(entries.capacity() - ENTRY_LENGTH);
-    long width = Math.max(1, last / (MAX_ENTRIES / 2) + 1);
-    int kept = 0;
+  /** Keeps the newest entries for the next replay, and evenly spread older ones for audits. */
+  private List<StoredDigest> thinned(List<StoredDigest> entries) {
+    int firstNew = Math.max(0, entries.size() - Math.max(1, maxEntries / 8));
+    long last = firstNew == 0 ? 0 : entries.get(firstNew).sequence();
+    long width = last / (maxEntries / 2) + 1;
+    List<StoredDigest> kept = new ArrayList<>();
     long lastSlot = -1;
-    for (int at = 0; at < entries.capacity(); at += ENTRY_LENGTH) {
-      long sequence = entries.getLong(at);
-      if (sequence <= last && sequence / width > lastSlot) {
-        lastSlot = sequence / width;
-        entries.put(kept++ * ENTRY_LENGTH, entries, at, ENTRY_LENGTH);
+    for (StoredDigest entry : entries.subList(0, firstNew)) {
+      if (entry.sequence() <= last && entry.sequence() / width > lastSlot) {
+        lastSlot = entry.sequence() / width;
+        kept.add(entry);
       }
     }
-    channel.write(entries.slice(0, kept * ENTRY_LENGTH), 0);
-    channel.truncate((long) kept * ENTRY_LENGTH);
+    kept.addAll(entries.subList(firstNew, entries.size()));
     return kept;
   }
 
-  private static ByteBuffer allocate(int entries) {
-    return ByteBuffer.allocate(entries * ENTRY_LENGTH).order(ByteOrder.LITTLE_ENDIAN);
+  /** Durably removes the digests of a record and of all later ones. */
+  void removeFrom(long sequence) throws IOException {
+    replace(entries().stream().filter(entry -> entry.sequence() < sequence).toList());
+  }
+
+  private void replace(List<StoredDigest> entries) throws IOException {
+    Path draft = file.resolveSibling(DurableFiles.ASIDE_PREFIX + NAME);
+    try (Disk.OpenFile open = disk.create(draft)) {
+      open.write(encode(entries), 0);
+      open.force();
+    }
+    disk.rename(draft, file);
+  }
+
+  private static ByteBuffer encode(List<StoredDigest> entries) {
+    ByteBuffer bytes = allocate(entries.size() * ENTRY_LENGTH);
+    for (StoredDigest entry : entries) {
+      int at = bytes.position();
+      bytes.putLong(entry.sequence()).putLong(entry.digest());
+      if (entry.hasHistory()) {
+        bytes.putLong(-entry.epoch()).putInt(entry.history()).putInt(checksum(bytes, at));
+      }
+    }
+    return bytes.flip();
+  }
+
+  /** Returns the entries in the order of their storing. A damaged entry has no history. */
+  List<StoredDigest> entries() throws IOException {
+    List<StoredDigest> entries = new ArrayList<>();
+    ByteBuffer bytes = readBytes();
+    for (int at = 0; at + CELL_LENGTH <= bytes.limit(); at += CELL_LENGTH) {
+      if (bytes.getLong(at) > 0) {
+        entries.add(decode(bytes, at));
+      }
+    }
+    return entries;
+  }
+
+  private static StoredDigest decode(ByteBuffer bytes, int at) {
+    long sequence = bytes.getLong(at);
+    long digest = bytes.getLong(at + Long.BYTES);
+    int second = at + CELL_LENGTH;
+    boolean hasHistory =
+        at + ENTRY_LENGTH <= bytes.limit()
+            && bytes.getLong(second) < 0
+            && bytes.getInt(at + CHECKED_LENGTH) == checksum(bytes, at);
+    return hasHistory
+        ? new StoredDigest(
+            sequence, digest, -bytes.getLong(second), bytes.getInt(second + Long.BYTES))
+        : StoredDigest.ofUnknownHistory(sequence, digest);
+  }
+
+  private ByteBuffer readBytes() throws IOException {
+    ByteBuffer bytes = allocate((int) Math.min(disk.length(file), maxLength()));
+    if (bytes.hasRemaining()) {
+      try (Disk.OpenFile open = disk.openToRead(file)) {
+        int read = 0;
+        while (bytes.hasRemaining() && read >= 0) {
+          read = open.read(bytes, bytes.position());
+        }
+      }
+    }
+    return bytes.flip();
+  }
+
+  private static int checksum(ByteBuffer bytes, int at) {
+    CRC32C crc = new CRC32C();
+    crc.update(bytes.slice(at, CHECKED_LENGTH));
+    return (int) crc.getValue();
+  }
+
+  private static ByteBuffer allocate(int length) {
+    return ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
   }
 
   /**
@@ -91,14 +160,12 @@ public final class DigestFile {
   public static NavigableMap<Long, Long> read(Path directory) {
     NavigableMap<Long, Long> digests = new TreeMap<>();
     try {
-      ByteBuffer entries =
-          ByteBuffer.wrap(Files.readAllBytes(directory.resolve(NAME)))
-              .order(ByteOrder.LITTLE_ENDIAN);
-      while (entries.remaining() >= ENTRY_LENGTH) {
-        digests.putIfAbsent(entries.getLong(), entries.getLong());
-      }
+      new DigestFile(
+              LocalDisk.INSTANCE, directory, Capacities.PRODUCTION.get(Capacity.STORED_DIGESTS))
+          .entries()
+          .forEach(entry -> digests.putIfAbsent(entry.sequence(), entry.digest()));
     } catch (IOException e) {
-      // A backup has none, and neither has the directory of an earlier release.
+      // An audit then replays up to the next snapshot.
     }
     return digests;
   }

@@ -8,6 +8,7 @@ import io.hotpair.engine.internal.snapshot.Heap;
 import io.hotpair.engine.internal.snapshot.JvmHeap;
 import io.hotpair.engine.internal.snapshot.LocalDisk;
 import io.hotpair.engine.internal.snapshot.Pacer;
+import io.hotpair.engine.internal.status.ServiceBuild;
 import io.hotpair.journal.directory.SetAside;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.journal.writer.SegmentedJournal;
@@ -26,6 +27,7 @@ public final class LocalStorage implements StoragePort {
   private final ReplicaSettings settings;
   private final Supplier<MediaDriverLauncher> driver;
   private ChronicleJournal journal;
+  private String build;
 
   /** The driver is asked for only if a repair needs the network. */
   public LocalStorage(ReplicaPlan plan, Supplier<MediaDriverLauncher> driver) {
@@ -47,6 +49,14 @@ public final class LocalStorage implements StoragePort {
   @Override
   public NanoClock clock() {
     return SystemNanoClock.INSTANCE;
+  }
+
+  @Override
+  public String build() {
+    if (build == null) {
+      build = ServiceBuild.fingerprint(plan.application().service().getClass());
+    }
+    return build;
   }
 
   @Override

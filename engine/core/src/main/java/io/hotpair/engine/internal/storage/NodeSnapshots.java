@@ -26,6 +26,7 @@ import io.hotpair.journal.Journal;
 import io.hotpair.journal.writer.SegmentedJournal;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.NanoClock;
 
 /**
@@ -51,6 +52,9 @@ public final class NodeSnapshots implements AutoCloseable {
 
   /** Null if the node takes no snapshots. */
   private SnapshotManager keeper;
+
+  /** The earlier build could not start from a snapshot of a replay that then differs (S9). */
+  private BooleanSupplier isReplayUnconfirmed = () -> false;
 
   private volatile Snapshotter snapshotter;
   private volatile long installed;
@@ -156,6 +160,7 @@ public final class NodeSnapshots implements AutoCloseable {
       return;
     }
 
+    isReplayUnconfirmed = node::isReplayUnconfirmed;
     var subject = new Snapshotter.Subject(factory, cluster, plan.sessionWindow());
     snapshotter =
         new Snapshotter(
@@ -212,7 +217,10 @@ public final class NodeSnapshots implements AutoCloseable {
     pulse.beat();
     int work = transfers.work();
     // A copy of outputs relies on this thread to watch the free space, so no long step may begin.
-    if (keeper == null || transfers.isCopyingOutputs() || clock.nanoTime() - nextNs < 0) {
+    if (keeper == null
+        || isReplayUnconfirmed.getAsBoolean()
+        || transfers.isCopyingOutputs()
+        || clock.nanoTime() - nextNs < 0) {
       return work;
     }
     long sequence = installed;
@@ -233,6 +241,7 @@ public final class NodeSnapshots implements AutoCloseable {
     long sequence = node.applied();
     boolean isDue =
         keeper != null
+            && !node.isReplayUnconfirmed()
             && keeper.allowsLastSnapshot()
             && settings.schedule().isReplayLong(sequence - newest(), store.newest());
     if (!isDue) {

@@ -21,6 +21,7 @@ public final class NodeStorage implements AutoCloseable {
 
   private final SegmentedJournal journal;
   private final NodeSnapshots snapshots;
+  private final NodeDigests digests;
   final StorageHealth health;
 
   /** The snapshot to start from. */
@@ -39,6 +40,7 @@ public final class NodeStorage implements AutoCloseable {
     this.port = port;
     health = new StorageHealth(plan.log(), plan.directory());
     journal = port.openJournal();
+    digests = new NodeDigests(plan, port, journal);
     NodeSnapshots opened = null;
     try {
       opened = new NodeSnapshots(plan, port, journal, new OutputLogs(), health);
@@ -143,12 +145,17 @@ public final class NodeStorage implements AutoCloseable {
     return snapshots;
   }
 
-  /** Restores the node's state from the snapshot to start from, if there is one. */
+  public NodeDigests digests() {
+    return digests;
+  }
+
+  /** Restores the snapshot to start from, if there is one, and prepares the replay's check. */
   public void restore(Node node) {
     if (base != null) {
       node.startFrom(base);
       plan.log().event("restored", "sequence", base.sequence(), "snapshot", base.path().toString());
     }
+    digests.start(node);
   }
 
   @Override

@@ -28,6 +28,9 @@ public interface StoragePort {
     return clock();
   }
 
+  /** Returns a word that identifies the service's build. This may read the service's jar. */
+  String build();
+
   /** Creates the pacer that limits the snapshot thread to a share of one core. */
   Pacer pacer(int percent);
 

@@ -6,6 +6,8 @@ import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.kernel.node.DivergentHistoryException;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.RepairTrigger;
+import io.hotpair.engine.kernel.node.pipeline.ReplayMismatchException;
+import io.hotpair.engine.kernel.outputs.HeldOutputs;
 import io.hotpair.engine.kernel.state.CorruptSnapshotException;
 import io.hotpair.journal.JournalException;
 import java.io.IOException;
@@ -32,7 +34,11 @@ public final class StorageRepair {
 
   /** What derives from the journal, and is therefore set aside with it. */
   private static final List<String> DERIVED =
-      List.of(SnapshotStore.DIRECTORY_NAME, NodeStorage.OUTPUTS_NAME);
+      List.of(
+          SnapshotStore.DIRECTORY_NAME,
+          NodeStorage.OUTPUTS_NAME,
+          DigestFile.NAME,
+          MismatchFile.NAME);
 
   private final StoragePlan plan;
   private final StoragePort port;
@@ -54,6 +60,7 @@ public final class StorageRepair {
    */
   public NodeStorage open() {
     readRequest().ifPresent(this::serveRequest);
+    new ReplayMismatches(plan, port).repairIfDue(DERIVED);
     try {
       return new NodeStorage(plan, port);
     } catch (RuntimeException e) {
@@ -74,6 +81,12 @@ public final class StorageRepair {
 
   /** Returns the failure to report. If it is corruption, asks the next launch for a repair. */
   public Throwable onFailure(Throwable error) {
+    if (error instanceof ReplayMismatchException mismatch) {
+      return new ReplayMismatches(plan, port).onMismatch(mismatch);
+    }
+    if (error instanceof HeldOutputs.OverflowException) {
+      return new RepairNeededException(error, false); // the next replay suffices, so no request
+    }
     try {
       setAsideOtherHistory(error);
     } catch (RuntimeException e) {

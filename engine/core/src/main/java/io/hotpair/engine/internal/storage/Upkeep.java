@@ -37,7 +37,7 @@ public final class Upkeep {
 
   private final long lowBytes;
   private final RulesRequests rulesRequests;
-  private final DigestFile digests;
+  private final NodeDigests digests;
   private final SegmentedJournal journal;
   private final NodeSnapshots snapshots;
   private final Node node;
@@ -53,7 +53,7 @@ public final class Upkeep {
     Path directory = settings.directory;
     lowBytes = settings.snapshots.diskLowBytes();
     rulesRequests = new RulesRequests(directory);
-    digests = new DigestFile(directory);
+    digests = files.digests();
     journal = files.journal();
     this.node = node;
     this.log = log;
@@ -87,7 +87,7 @@ public final class Upkeep {
     }
     health.maintain(journal, StorageHealth.Task.JOURNAL_PREALLOCATION);
     rulesRequests.serve(this::raiseRules, log);
-    digests.onDuty(node.digests(), System.nanoTime());
+    digests.onDuty(node);
     return 0;
   }
 

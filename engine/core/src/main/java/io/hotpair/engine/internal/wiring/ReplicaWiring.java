@@ -272,7 +272,7 @@ public final class ReplicaWiring {
     // closed.
     opened(this::logStop);
     deleted = new DeletedFiles(files, directory, viewFile);
-    opened(this::takeLastSnapshot);
+    opened(this::storeLastState);
     opened(deleted::finish);
     opened(node.inProcess()::end); // in case a duty thread is in System.exit, and so never ends
     ReplicaThreads threads = opened(new ReplicaThreads(plan, driver, failure, node));
@@ -386,10 +386,11 @@ public final class ReplicaWiring {
     return process == null ? "" : settings.clusterName;
   }
 
-  private void takeLastSnapshot() {
+  private void storeLastState() {
     // The service may have called System.exit in the middle of an operation.
     if (!failure.hasFailed() && !node.replicated().isInDoubt()) {
       snapshots.takeLast(node);
+      files.digests().storeLast(node);
     }
   }
 

@@ -30,6 +30,12 @@ public enum Capacity {
   /** The latest digests that a node keeps for comparison. */
   KEPT_DIGESTS(64),
 
+  /** The digests in a node's directory at which they are thinned, at least 4. */
+  STORED_DIGESTS(1 << 15),
+
+  /** The memory for a replay's outputs that differ from the log, until a stored digest decides. */
+  HELD_OUTPUT_BYTES(16 << 20),
+
   /** If many timers expire together, an operation waits behind only this many of them. */
   TIMERS_IN_FLIGHT(512),
 

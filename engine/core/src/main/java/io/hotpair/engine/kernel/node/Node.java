@@ -2,7 +2,9 @@ package io.hotpair.engine.kernel.node;
 
 import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.model.StoredDigest;
 import io.hotpair.engine.kernel.node.catchup.CatchUp;
 import io.hotpair.engine.kernel.node.links.LinkFeeds;
 import io.hotpair.engine.kernel.node.membership.Durability;
@@ -16,6 +18,7 @@ import io.hotpair.engine.kernel.node.membership.ViewRelay;
 import io.hotpair.engine.kernel.node.pipeline.ApplyStage;
 import io.hotpair.engine.kernel.node.pipeline.DigestComparison;
 import io.hotpair.engine.kernel.node.pipeline.DigestLog;
+import io.hotpair.engine.kernel.node.pipeline.DigestSample;
 import io.hotpair.engine.kernel.node.pipeline.Pipeline;
 import io.hotpair.engine.kernel.node.pipeline.TimerFeed;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
@@ -28,6 +31,7 @@ import io.hotpair.engine.kernel.node.sessions.ClientRelay;
 import io.hotpair.engine.kernel.node.sessions.Egress;
 import io.hotpair.engine.kernel.node.sessions.InProcessClients;
 import io.hotpair.engine.kernel.node.sessions.IngressFeed;
+import io.hotpair.engine.kernel.outputs.HeldOutputs;
 import io.hotpair.engine.kernel.outputs.OutputLog;
 import io.hotpair.engine.kernel.outputs.OutputSender;
 import io.hotpair.engine.kernel.state.ReplicatedState;
@@ -38,6 +42,7 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
+import java.util.List;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
@@ -265,6 +270,36 @@ public final class Node implements AutoCloseable {
    */
   public void startFrom(StateSnapshot snapshot) {
     pipeline.startFrom(snapshot);
+  }
+
+  /**
+   * Makes the replay reproduce the digests of earlier launches (S9). Call this after {@link
+   * #startFrom}, and before the node's threads start.
+   */
+  public void compareReplayWith(List<StoredDigest> digests) {
+    pipeline.compareReplayWith(digests);
+    if (outputs != null) {
+      Limit maxBytes = settings.capacities().get(Capacity.HELD_OUTPUT_BYTES);
+      outputs.holdIn(new HeldOutputs(applyStage.replayCheck()::confirmedTo, maxBytes));
+    }
+  }
+
+  /**
+   * Returns whether the state may differ from this node's past, and must not be stored.
+   * Thread-safe.
+   */
+  public boolean isReplayUnconfirmed() {
+    return applyStage.replayCheck().isPending();
+  }
+
+  /** Returns the source of the digests that this node stores. */
+  public DigestSample digestSample() {
+    return applyStage.sample();
+  }
+
+  /** Fills the {@link #digestSample}. Call this only after the node's threads have stopped. */
+  public void sampleLastDigest() {
+    applyStage.sampleDigest();
   }
 
   /**

@@ -23,7 +23,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>After a restart, replay produces the same outputs again, and each one is compared with the
  * log. A difference is possible after a power failure. The log is then truncated at the first
- * output that differs or is corrupt. Used on the apply thread unless a method states otherwise.
+ * output that differs or is corrupt, but not before the replay is confirmed ({@link HeldOutputs}).
+ * Used on the apply thread unless a method states otherwise.
  */
 public final class OutputLog {
   private final Journal journal;
@@ -33,6 +34,7 @@ public final class OutputLog {
   private final Consumer<String> onCorrupt;
   private final UnsafeBuffer known = new UnsafeBuffer(0, 0);
   private final UnsafeBuffer made = new UnsafeBuffer(0, 0);
+  private HeldOutputs held;
   private JournalCursor former;
   private volatile long end;
 
@@ -56,7 +58,12 @@ public final class OutputLog {
     this.journal = journal;
     this.lastReplayed = lastReplayed;
     this.onCorrupt = onCorrupt;
+    held = new HeldOutputs(() -> Long.MAX_VALUE, capacities.get(Capacity.HELD_OUTPUT_BYTES));
     writer = new OutputWriter(journal, capacities);
+  }
+
+  void holdIn(HeldOutputs value) {
+    held = value;
   }
 
   /**
@@ -64,6 +71,7 @@ public final class OutputLog {
    * installed.
    */
   void start(long position) {
+    held.clear();
     closeFormer();
     if (position > journal.lastSequence()) {
       writer.restartAfter(position);
@@ -90,11 +98,19 @@ public final class OutputLog {
 
   /** Adds an output that the service has published. It is in the log after {@link #flush}. */
   void append(OutputRecord output) {
+    if (!held.isEmpty()) {
+      held.add(output);
+      return;
+    }
     long position = output.position();
     if (position <= journal.lastSequence()) {
       Invariants.check(position == added + 1, "replay reproduces the outputs in order");
       if (isKnown(output)) {
         added = position;
+        return;
+      }
+      if (!held.mayReplace(output)) {
+        held.add(output);
         return;
       }
       dropFrom(position);
@@ -106,12 +122,17 @@ public final class OutputLog {
 
   /** Returns whether every added output is in the log. */
   boolean isFlushed() {
-    return added == end;
+    return added == end && held.isEmpty();
   }
 
   /** Appends the collected outputs, and lets readers see them. No callback may be under way. */
   void flush() {
-    if (!isFlushed()) {
+    if (held.isConfirmed()) {
+      dropFrom(held.firstPosition());
+      held.release(writer::append);
+      added = writer.last();
+    }
+    if (added != end) {
       writer.flush();
       assert added > end : "the log's end rises between restores";
       end = added;

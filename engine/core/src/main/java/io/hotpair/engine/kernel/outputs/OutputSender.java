@@ -111,6 +111,15 @@ public final class OutputSender {
     clients = value;
   }
 
+  /**
+   * Sets where a replay's outputs wait if they differ from the log. Call this before the replay.
+   */
+  public void holdIn(HeldOutputs held) {
+    if (log != null) {
+      log.holdIn(held);
+    }
+  }
+
   /** Handles the version of Hotpair's rules that has taken effect. */
   public void onRules(int hotpairRules) {
     rules = hotpairRules;
@@ -162,7 +171,7 @@ public final class OutputSender {
   public void flush() {
     if (log != null) {
       log.flush();
-      said.lazySet(streams.position());
+      said.lazySet(log.end());
     }
   }
 

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.node.Silent;
 import io.hotpair.engine.kernel.node.Spy;
 import io.hotpair.journal.Journal;
@@ -24,6 +26,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,6 +82,44 @@ class OutputLogTest {
       assertTrue(cursor.next());
       return new OutputRecord().wrap(cursor.buffer(), cursor.offset(), cursor.length()).epoch();
     }
+  }
+
+  @Test
+  void shouldReplaceOutputsOnlyOnceTheReplayIsConfirmed() {
+    AtomicLong confirmedTo = holdOutputsThatDifferFromTheSixth(1 << 20);
+
+    confirmedTo.set(Long.MAX_VALUE);
+    log.flush();
+
+    assertEquals(10, log.end());
+    assertEquals(10, journal.lastSequence());
+    assertEquals(List.of(3L, 4L, 4L), List.of(epochAt(5), epochAt(6), epochAt(10)));
+  }
+
+  @Test
+  void shouldTruncateForTheNextReplayIfTooManyOutputsWereHeld() {
+    AtomicLong confirmedTo = holdOutputsThatDifferFromTheSixth(1);
+
+    confirmedTo.set(Long.MAX_VALUE);
+
+    assertThrows(HeldOutputs.OverflowException.class, log::flush);
+    assertEquals(5, journal.lastSequence());
+  }
+
+  private AtomicLong holdOutputsThatDifferFromTheSixth(long maxBytes) {
+    make(1, 20, 3);
+    restart();
+    AtomicLong confirmedTo = new AtomicLong(-1);
+    Capacity bytes = Capacity.HELD_OUTPUT_BYTES;
+    log.holdIn(
+        new HeldOutputs(confirmedTo::get, Capacities.PRODUCTION.with(bytes, maxBytes).get(bytes)));
+    make(1, 5, 3);
+    make(6, 10, 4);
+    log.flush();
+    assertEquals(5, log.end());
+    assertEquals(20, journal.lastSequence());
+    assertEquals(3, epochAt(6));
+    return confirmedTo;
   }
 
   @Test

@@ -63,6 +63,8 @@ public final class ApplyStage {
   /** Separate from {@link #digests}, where they would displace digests that a peer can compare. */
   private final DigestLog requestedDigests = new DigestLog(1);
 
+  private final DigestSample sample = new DigestSample();
+  private final ReplayCheck replayCheck;
   private final AtomicLong sharedTimestampNs = new AtomicLong();
   private StateRestorer restorer = StateRestorer.IN_PLACE;
   private volatile long digestRequestedFrom;
@@ -77,6 +79,7 @@ public final class ApplyStage {
   private long lastApplied;
 
   private long position;
+  private long epoch;
   private long timestampNs;
   private long ownTimers;
   private long quietAt;
@@ -105,6 +108,7 @@ public final class ApplyStage {
             settings.capacities().get(Capacity.KEPT_DIGESTS));
     waits = new LatencyMeter(sharedRole, ports.clocks().wall(), ports.events().waits());
     queries = new QueryHandler(state, egress, ports.events()::onQueryFailed);
+    replayCheck = new ReplayCheck(state, ports.journal(), sharedRole);
     transfers = ports.snapshots();
     baseline = transfers.baseline();
     position = ring.applied().get();
@@ -176,11 +180,30 @@ public final class ApplyStage {
     }
   }
 
-  /** Computes the digest that {@link #requestDigest} has requested, if any. */
+  /** Computes the digests that {@link #requestDigest} and the {@link #sample} have requested. */
   public void digestIfRequested() {
     if (digestRequestedFrom > requestedDigests.lastSequence()) {
       requestedDigests.put(lastApplied, state.digest());
     }
+    if (sample.isRequested()) {
+      sampleDigest();
+    }
+  }
+
+  /** Puts the digest after the last applied record into the {@link #sample}. */
+  public void sampleDigest() {
+    if (restoring == null) {
+      boolean isCompared = RulesFeature.REPLAYS_ARE_COMPARED.isIn(state.rules());
+      sample.put(lastApplied, state.digest(), isCompared ? epoch : 0, timestampNs);
+    }
+  }
+
+  public DigestSample sample() {
+    return sample;
+  }
+
+  public ReplayCheck replayCheck() {
+    return replayCheck;
   }
 
   /**
@@ -203,7 +226,9 @@ public final class ApplyStage {
   /** Snapshots and backups rely on the output log having the outputs of every applied record. */
   private void logOutputs() {
     egress.logOutputs();
-    appliedRecord.set(lastApplied);
+    if (egress.areOutputsLogged()) { // a replay may hold outputs back (S9)
+      appliedRecord.set(lastApplied);
+    }
     sharedTimestampNs.lazySet(timestampNs);
   }
 
@@ -284,7 +309,9 @@ public final class ApplyStage {
     egress.onStateRestored();
     lastApplied = snapshot.header().sequence();
     appliedRecord.set(lastApplied);
+    epoch = snapshot.header().epoch();
     timestampNs = snapshot.header().timestampNs();
+    replayCheck.onRestored(lastApplied);
     sharedTimestampNs.lazySet(timestampNs);
   }
 
@@ -323,9 +350,13 @@ public final class ApplyStage {
     } else if (slot.kind() == RecordKind.TIMER && slot.epoch() == sharedRole.sequencingEpoch()) {
       ownTimers++;
     }
+    if (replayCheck.isDue(sequence)) {
+      replayCheck.compare(slot.epoch(), sequence, slot.timestampNs());
+    }
     if (digests.isDue(sequence) || (slot.kind() == RecordKind.ADMIT && hasExtraDigests())) {
       digests.put(sequence, state.digest());
     }
+    epoch = slot.epoch();
     timestampNs = slot.timestampNs();
     lastApplied = sequence;
     if (egress.areOutputsLogged()) {

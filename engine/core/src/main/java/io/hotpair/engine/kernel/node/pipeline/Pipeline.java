@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.node.pipeline;
 
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.model.StoredDigest;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
@@ -11,6 +12,7 @@ import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
 import io.hotpair.engine.kernel.state.StateSnapshot;
 import io.hotpair.journal.Journal;
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
@@ -75,7 +77,7 @@ public final class Pipeline {
                 publisher,
                 events),
             new ReplicatedClock(ports.clocks().wall(), clock.nanoTime()));
-    replay = new ReplayFeed(ring, journal, budget);
+    replay = new ReplayFeed(ring, journal, budget, applyStage.replayCheck());
     records = new RecordFeed(ring, protocol, events.stages());
     readAhead = new ReadAhead(ports.network()::transferWindow, clock.nanoTime());
     journalStage =
@@ -229,6 +231,11 @@ public final class Pipeline {
     applyStage.restore(snapshot);
     continueAfter(snapshot);
     protocol.onStart(snapshot.header().sequence());
+  }
+
+  /** Makes the replay reproduce stored digests (S9). Call this after {@link #startFrom}. */
+  public void compareReplayWith(List<StoredDigest> digests) {
+    replay.compareWith(digests);
   }
 
   /**

@@ -1,32 +1,41 @@
 package io.hotpair.engine.kernel.node.pipeline;
 
+import io.hotpair.engine.kernel.model.StoredDigest;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.record.RecordFields;
+import java.util.List;
 
 /**
  * Feeds records from the node's own journal into the ring. Each record is applied once it is known
  * to be committed. Replay happens after a restart, and after a truncation has emptied the ring.
- * Nothing else may enter the ring until replay is done. Used on the sequencing thread.
+ * Nothing else may enter the ring until replay is done. After a restart, that includes the {@link
+ * ReplayCheck}: a build that fails it must leave no record that the earlier build cannot apply.
+ * Used on the sequencing thread.
  */
 final class ReplayFeed {
   private final Journal journal;
   private final CycleBudget turn;
   private final SlotPublisher publisher;
+  private final ReplayCheck check;
   private JournalCursor cursor;
   private boolean isRecordWaiting;
   private long next;
   private long end;
   private boolean isCaughtUp;
 
+  /** The check's state at the last poll, so that it cannot change within a duty cycle. */
+  private boolean isCheckPending;
+
   /**
    * Prepares to replay all records that are in the journal now.
    *
    * @param turn the time limit for each {@link #poll}.
    */
-  ReplayFeed(OperationRing ring, Journal journal, CycleBudget turn) {
+  ReplayFeed(OperationRing ring, Journal journal, CycleBudget turn, ReplayCheck check) {
+    this.check = check;
     this.journal = journal;
     this.turn = turn;
     publisher = new SlotPublisher(ring);
@@ -44,6 +53,12 @@ final class ReplayFeed {
     isCaughtUp = isDone();
   }
 
+  /** Compares the replay with stored digests. Call this before the first poll. */
+  void compareWith(List<StoredDigest> digests) {
+    check.expect(digests, next - 1);
+    isCheckPending = check.isPending();
+  }
+
   /**
    * Returns whether the startup replay has finished. Records that are applied after that are new to
    * clients.
@@ -52,14 +67,15 @@ final class ReplayFeed {
     return isCaughtUp;
   }
 
-  /** Returns whether no records are left to replay. */
+  /** Returns whether no records are left to replay or to compare. */
   boolean isDone() {
-    return next > end;
+    return next > end && !isCheckPending;
   }
 
   /** Publishes records to the ring until the time limit for this duty cycle is reached. */
   int poll() {
-    if (cursor == null) {
+    isCheckPending = check.isPending();
+    if (cursor == null && next <= end) {
       cursor = journal.cursor(next);
     }
     int count = 0;
@@ -95,7 +111,8 @@ final class ReplayFeed {
    */
   void onJournalTruncated(long lastSequence, long firstMoved) {
     close();
-    next = isDone() ? firstMoved : Math.min(next, firstMoved);
+    check.onJournalTruncated();
+    next = next > end ? firstMoved : Math.min(next, firstMoved);
     end = lastSequence;
     isCaughtUp |= isDone();
   }

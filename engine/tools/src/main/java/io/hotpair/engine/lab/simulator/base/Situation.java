@@ -25,6 +25,7 @@ public enum Situation {
   SNAPSHOT_OF_INACTIVE_NODE("a node of the inactive site takes a snapshot"),
   REPAIR_FROM_PEER("a node with corrupt files repairs itself from its peer"),
   JOURNAL_SET_ASIDE("a node sets an abandoned history aside"),
+  CHANGED_SERVICE("a node restarts with a changed service, and its replay differs"),
   SKIP("an operator skips a call that throws"),
   OUTPUTS_PRUNED("retention deletes a segment of outputs"),
   OUTPUT_GAP("a subscriber needs outputs that are deleted"),

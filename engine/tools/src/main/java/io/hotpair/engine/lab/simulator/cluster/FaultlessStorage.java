@@ -42,6 +42,11 @@ record FaultlessStorage(SimDisk directory) implements StoragePort {
   }
 
   @Override
+  public String build() {
+    return "none";
+  }
+
+  @Override
   public Heap heap() {
     return SimStorage.HEAP;
   }

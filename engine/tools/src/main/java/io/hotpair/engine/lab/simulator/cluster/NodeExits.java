@@ -4,6 +4,8 @@ import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.storage.RepairNeededException;
 import io.hotpair.engine.kernel.node.DivergentHistoryException;
 import io.hotpair.engine.kernel.node.membership.ReplacedProcessException;
+import io.hotpair.engine.kernel.node.pipeline.ReplayMismatchException;
+import io.hotpair.engine.kernel.outputs.HeldOutputs;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
 import io.hotpair.engine.lab.simulator.base.SimulatedCrash;
 import io.hotpair.engine.lab.simulator.base.Violation;
@@ -62,9 +64,13 @@ final class NodeExits {
       storage.skip(failedAt);
     } else if (error instanceof ReplacedProcessException
         || error instanceof DivergentHistoryException
+        || error instanceof HeldOutputs.OverflowException
         || error instanceof RepairNeededException) {
       node.crash(false, soonNs);
       storage.onFailure(error);
+    } else if (error instanceof ReplayMismatchException) {
+      node.crash(false, laterNs);
+      node.services().replays().onMismatch(storage.onFailure(error));
     } else if (error instanceof Diverged) {
       node.crash(false, laterNs); // NodeTrace has checked the cause
     } else if (storage.explains(error)) {

@@ -41,6 +41,9 @@ final class NodeProcess {
   private static final int RECORD_LIMIT = 64;
   private static final int INGRESS_LIMIT = 32;
 
+  /** The share of duty cycles after which the thread that stores digests runs. */
+  private static final double UPKEEP_SHARE = 0.05;
+
   /**
    * The mean number of steps before an observer crashes. {@link FaultPlan} does not target
    * observers.
@@ -173,6 +176,7 @@ final class NodeProcess {
       sim.event(node.name(), "shuts down");
       sim.checks().afterStep(node);
       storage.takeLastSnapshot(pipeline);
+      storage.digests().storeLast(pipeline);
       throw new SimulatedCrash(false);
     }
   }
@@ -233,6 +237,9 @@ final class NodeProcess {
     boolean hasTurn = random.happens(share) || node.disk().isNearlyFull();
     if (hasTurn && node.threads().isTakingSnapshots(sim.nowNs())) {
       node.run(SimThreads.Name.SNAPSHOTS, storage::runSnapshotThread);
+    }
+    if (random.happens(UPKEEP_SHARE)) {
+      node.run(SimThreads.Name.UPKEEP, () -> storage.digests().onDuty(pipeline));
     }
   }
 

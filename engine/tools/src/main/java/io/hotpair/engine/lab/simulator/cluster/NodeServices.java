@@ -17,6 +17,8 @@ import io.hotpair.engine.service.ReplicatedService;
 final class NodeServices {
   private final SimRun sim;
   private final SimNode node;
+  private final ReplayChecks replays;
+  private long lastOperation;
   private int build = SimService.FIRST_BUILD;
   private SimService live;
   private boolean isFailing;
@@ -25,11 +27,12 @@ final class NodeServices {
   NodeServices(SimRun sim, SimNode node) {
     this.sim = sim;
     this.node = node;
+    replays = new ReplayChecks(sim, node);
   }
 
   /** Creates the instance that a process serves with. */
   ReplicatedService newLiveService() {
-    live = newOwnService(this::onAppliedLive);
+    live = replays.applyTo(newOwnService(this::onAppliedLive));
     live.onPublished(() -> check(this::requireOutputsHidden));
     live.onUsedRestore(
         isEmbedded() ? () -> sim.reach(Situation.USED_INSTANCE_RESTORED) : this::failUsedRestore);
@@ -69,7 +72,7 @@ final class NodeServices {
 
   /** Creates an instance for snapshots, or for an operator's command. */
   ReplicatedService newBackgroundService() {
-    SimService own = newOwnService(this::onApplied);
+    SimService own = replays.applyTo(newOwnService(this::onApplied));
     own.onUsedRestore(this::failUsedRestore);
     return withUserService(own);
   }
@@ -92,6 +95,9 @@ final class NodeServices {
 
   private void onAppliedLive(Operation operation, long hash) {
     node.points().spend(node.threads().operationNs());
+    if (SimService.hasOrdinaryAnswer(operation)) {
+      lastOperation = operation.sequence();
+    }
     onApplied(operation, hash);
   }
 
@@ -130,6 +136,20 @@ final class NodeServices {
     }
   }
 
+  ReplayChecks replays() {
+    return replays;
+  }
+
+  /** Returns the last operation with an ordinary answer that the running process has applied. */
+  long lastOperation() {
+    return lastOperation;
+  }
+
+  /** Returns a word that identifies the installed build. */
+  String buildName() {
+    return build + (replays.isOtherBuild() ? "-changed" : "");
+  }
+
   boolean isFirstBuild() {
     return build == SimService.FIRST_BUILD;
   }
@@ -156,6 +176,7 @@ final class NodeServices {
   }
 
   void onDeath() {
+    lastOperation = 0;
     isFailing = false;
     hasFlippedBit = false;
   }

@@ -137,6 +137,7 @@ public final class SimNode {
     sim.checks().afterStep(this);
     sim.checks().afterDutyCycle(this);
     exits.requireDoubt(false);
+    services.replays().afterDutyCycle();
     cycleEndNs = localNs();
     long stepNs = sim.parameters().stepNs();
     // As in production, the media driver of an idle node takes longer to notice a message.
@@ -473,6 +474,11 @@ public final class SimNode {
 
   EmbeddedClient embedded() {
     return process.embedded();
+  }
+
+  /** Returns the last record whose digest the running process has stored. */
+  long storedDigest() {
+    return process.storage().digests().storedSequence();
   }
 
   NodeServices services() {

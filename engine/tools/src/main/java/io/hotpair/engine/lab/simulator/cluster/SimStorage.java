@@ -109,6 +109,11 @@ final class SimStorage implements StoragePort {
   }
 
   @Override
+  public String build() {
+    return node.services().buildName();
+  }
+
+  @Override
   public Heap heap() {
     return proofs.isHeapSmall() ? SMALL_HEAP : HEAP;
   }

@@ -25,7 +25,9 @@ final class SimThreads {
     /** Stores the membership and the view, and fsyncs the journal for links. */
     KEEPER,
     OUTPUTS,
-    SNAPSHOTS
+    SNAPSHOTS,
+    /** Stores digests. */
+    UPKEEP
   }
 
   private final SimRun sim;

@@ -7,6 +7,7 @@ import io.hotpair.engine.internal.snapshot.OperationSkipper;
 import io.hotpair.engine.internal.snapshot.SnapshotManager;
 import io.hotpair.engine.internal.snapshot.SnapshotProof;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.internal.storage.NodeDigests;
 import io.hotpair.engine.internal.storage.NodeOutputs;
 import io.hotpair.engine.internal.storage.NodeStorage;
 import io.hotpair.engine.internal.storage.RepairNeededException;
@@ -117,6 +118,10 @@ final class StorageTasks {
     }
   }
 
+  NodeDigests digests() {
+    return files.digests();
+  }
+
   void runSnapshotThread() {
     boolean wasIdle = files.snapshots().doWork() == 0;
     node.points().requireAlive();
@@ -149,9 +154,10 @@ final class StorageTasks {
   }
 
   /** Does what a failed replica does before it calls its failure handler. */
-  void onFailure(RuntimeException error) {
+  Throwable onFailure(RuntimeException error) {
     Throwable reported = new StorageRepair(plan, port).onFailure(error);
     sim.line(node.name(), "  " + reported.getMessage());
+    return reported;
   }
 
   /** Runs {@code hotpair skip} for the stopped node. */

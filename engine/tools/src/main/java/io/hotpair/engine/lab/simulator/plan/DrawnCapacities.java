@@ -64,6 +64,8 @@ public final class DrawnCapacities {
       case COMMITS_PER_CYCLE -> range(2, 16);
       case APPLY_BACKLOG -> range(1, 16);
       case KEPT_DIGESTS -> range(2, 8);
+      case STORED_DIGESTS -> range(4, 16);
+      case HELD_OUTPUT_BYTES -> range(1, 500);
       case TIMERS_IN_FLIGHT -> range(1, 8);
       case PRODUCER_QUEUE_BYTES -> powersOfTwo(64, 256);
       case PRODUCER_QUEUE_MAX_BYTES -> powersOfTwo(512, 2048);

@@ -56,28 +56,19 @@ final class SizeLimits {
   private static final int LONGS_PER_ROW = 8;
 
   private static final Map<String, Integer> LIMITS =
-      Map.of(
-          "ClosedSessions.ids",
-          (int) Capacity.CLOSED_SESSIONS.production(),
-          "ClosedSessions.inOrder",
-          (int) Capacity.CLOSED_SESSIONS.production(),
-          "EpochTable.epochs",
-          SnapshotHeader.MAX_EPOCHS,
-          "EpochTable.firstSequences",
-          SnapshotHeader.MAX_EPOCHS,
+      Map.ofEntries(
+          Map.entry("ClosedSessions.ids", (int) Capacity.CLOSED_SESSIONS.production()),
+          Map.entry("ClosedSessions.inOrder", (int) Capacity.CLOSED_SESSIONS.production()),
+          Map.entry("EpochTable.epochs", SnapshotHeader.MAX_EPOCHS),
+          Map.entry("EpochTable.firstSequences", SnapshotHeader.MAX_EPOCHS),
+          Map.entry("ReplayCheck.stored", (int) Capacity.STORED_DIGESTS.production()),
           // Instances of these classes have arrays of different lengths.
-          "Page.shortAnswers",
-          Sizes.USUAL_WINDOW * ReplyCache.SHORT,
-          "ServiceBuffer.initial",
-          Outputs.MAX_LENGTH,
-          "PackWriter.bytes",
-          2 * PackLayout.MAX_LENGTH,
-          "PackReader.bytes",
-          PackLayout.MAX_LENGTH,
-          "PagedLongs.pages[]",
-          DEFAULT_LIMIT * LONGS_PER_ROW,
-          "OutputRecord.bytes",
-          OUTPUT_BYTES);
+          Map.entry("Page.shortAnswers", Sizes.USUAL_WINDOW * ReplyCache.SHORT),
+          Map.entry("ServiceBuffer.initial", Outputs.MAX_LENGTH),
+          Map.entry("PackWriter.bytes", 2 * PackLayout.MAX_LENGTH),
+          Map.entry("PackReader.bytes", PackLayout.MAX_LENGTH),
+          Map.entry("PagedLongs.pages[]", DEFAULT_LIMIT * LONGS_PER_ROW),
+          Map.entry("OutputRecord.bytes", OUTPUT_BYTES));
 
   /**
    * The number of bytes that a snapshot may use for each session. Sessions are a snapshot's largest

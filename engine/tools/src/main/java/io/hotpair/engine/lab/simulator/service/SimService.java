@@ -108,6 +108,8 @@ public final class SimService implements ReplicatedService {
   private long timestampNs;
   private int rulesInForce = 1;
   private long flippedBits;
+  private long firstChanged;
+  private long lastChanged;
   private long bitsLostInSnapshots;
   private boolean isFillingHeap;
   private SnapshotObserver snapshots = SnapshotObserver.NONE;
@@ -220,13 +222,15 @@ public final class SimService implements ReplicatedService {
       }
     }
     observer.onApplied(operation, hash);
+    boolean isChanged = operation.sequence() >= firstChanged && operation.sequence() <= lastChanged;
+    long result = isChanged ? ~hash : hash;
     if (hasOutputs) {
       boolean isLinked = LinkSession.isLink(operation.sessionId());
       // The link's output comes first, so that it is the one at the edge of the link's hold.
       forward(
           operation,
           isLinked ? Forwarded.decode(operation.buffer(), operation.offset()).hops() : 0);
-      outputs.buffer().putLong(0, hash);
+      outputs.buffer().putLong(0, result);
       outputs.toStream(1, value % 61 == 1 ? LARGE_LENGTH : Long.BYTES);
       long owner =
           isLinked ? 0 : operation.buffer().getLong(operation.offset(), ByteOrder.LITTLE_ENDIAN);
@@ -234,7 +238,7 @@ public final class SimService implements ReplicatedService {
       onPublished.run();
     }
     answer.putLong(0, count, ByteOrder.LITTLE_ENDIAN);
-    answer.putLong(8, hash, ByteOrder.LITTLE_ENDIAN);
+    answer.putLong(8, result, ByteOrder.LITTLE_ENDIAN);
     answer.putLong(16, former, ByteOrder.LITTLE_ENDIAN);
     if (isLongAnswer(operation.buffer(), operation.offset())) {
       answer.putByte(MAX_ANSWER_LENGTH, (byte) 1);
@@ -476,6 +480,18 @@ public final class SimService implements ReplicatedService {
 
   public void observe(SnapshotObserver observer) {
     snapshots = observer;
+  }
+
+  /** Changes the answers and outputs of the operations in a range of records, but not the state. */
+  public void changeResults(long firstSequence, long lastSequence) {
+    firstChanged = firstSequence;
+    lastChanged = lastSequence;
+  }
+
+  /** Returns whether {@link #changeResults} changes an operation's answer. */
+  public static boolean hasOrdinaryAnswer(Operation operation) {
+    long key = operation.buffer().getLong(operation.offset() + 16, ByteOrder.LITTLE_ENDIAN);
+    return key >= 0 && key < LONG_ANSWER;
   }
 
   /** Makes this instance write snapshots that restore to another state. */

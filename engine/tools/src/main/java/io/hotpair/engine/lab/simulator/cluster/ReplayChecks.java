@@ -1,0 +1,121 @@
+package io.hotpair.engine.lab.simulator.cluster;
+
+import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.internal.storage.MismatchFile;
+import io.hotpair.engine.internal.storage.RepairNeededException;
+import io.hotpair.engine.lab.simulator.base.Situation;
+import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.lab.simulator.service.SimService;
+import io.hotpair.engine.lab.simulator.storage.SimDisk;
+import io.hotpair.engine.lab.simulator.storage.SimFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Installs a changed service on a node, and checks that its replay differs exactly when it should,
+ * and has changed nothing by then (S9). Also plays the operator after a mismatch.
+ */
+final class ReplayChecks {
+  private static final Path DIGESTS = SimFiles.ROOT.resolve("DIGESTS");
+
+  private final SimRun sim;
+  private final SimNode node;
+  private @Nullable Change change;
+
+  /** A build that answers the operations from one record to another differently. */
+  private record Change(long from, long to, boolean isOtherBuild, SimDisk before) {}
+
+  ReplayChecks(SimRun sim, SimNode node) {
+    this.sim = sim;
+    this.node = node;
+  }
+
+  /** Changes the service of the stopped node. A changed library does not count as another build. */
+  void install(long from, long to, boolean isOtherBuild) {
+    sim.event(node.name(), "gets a service that changes the records # to #", from, to);
+    change = new Change(from, to, isOtherBuild, node.disk().remains(false));
+  }
+
+  boolean isInstalled() {
+    return change != null;
+  }
+
+  boolean isOtherBuild() {
+    return change != null && change.isOtherBuild();
+  }
+
+  SimService applyTo(SimService service) {
+    if (change != null) {
+      service.changeResults(change.from(), change.to());
+    }
+    return service;
+  }
+
+  void afterDutyCycle() {
+    if (change == null) {
+      return;
+    }
+    if (node.disk().first() > change.before().last()) {
+      change = null; // the primary's snapshot has replaced the records
+    } else {
+      require(!node.pipeline().sharedRole().isAnswering(), "serves with a changed service");
+    }
+  }
+
+  /** Handles the failure that a stopped node has reported for a mismatch. */
+  void onMismatch(Throwable reported) {
+    if (change != null) {
+      requireUnchanged(change.before(), node.disk());
+      sim.reach(Situation.CHANGED_SERVICE);
+      change = null; // the operator goes back to the earlier build
+      return;
+    }
+    require(sim.checks().hasHadFlippedBit(node.id()), "finds a mismatch in an unchanged service");
+    if (!(reported instanceof RepairNeededException)) {
+      accept();
+    }
+  }
+
+  private void requireUnchanged(SimDisk before, SimDisk now) {
+    if (now.first() > before.last()) {
+      return; // the primary's snapshot was installed in the same step
+    }
+    require(now.last() <= before.last(), "has extended its journal before a mismatch");
+    require(
+        sequencesOf(before).containsAll(sequencesOf(now)),
+        "has stored a snapshot before a mismatch");
+    require(
+        now.inspect().length(DIGESTS) == before.inspect().length(DIGESTS),
+        "has stored a digest before a mismatch");
+    SimDisk outputs = now.outputs();
+    for (long at = outputs.first(); at <= before.outputs().last(); at++) {
+      require(
+          at <= outputs.last() && outputs.digest(at) == before.outputs().digest(at),
+          "has overwritten an output before a mismatch");
+    }
+  }
+
+  private static List<Long> sequencesOf(SimDisk disk) {
+    return disk.snapshots().stream().map(SnapshotStore.Entry::sequence).toList();
+  }
+
+  /** Runs {@code hotpair accept-replay}. Only the stored digests were wrong. */
+  private void accept() {
+    sim.event("operator", "accepts the replay of " + node.name());
+    MismatchFile file = new MismatchFile(node.disk().inspect(), SimFiles.ROOT);
+    try {
+      file.accept(file.read().orElseThrow(), "a bit was flipped");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void require(boolean condition, String otherwise) {
+    if (!condition) {
+      throw new Violation("replays-are-compared", node.name() + " " + otherwise);
+    }
+  }
+}
