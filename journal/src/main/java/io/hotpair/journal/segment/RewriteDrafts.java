@@ -3,6 +3,7 @@ package io.hotpair.journal.segment;
 import io.hotpair.journal.disk.DurableFiles;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.NullMarked;
@@ -29,9 +30,8 @@ public final class RewriteDrafts {
     return segment.resolveSibling(PREFIX + segment.getFileName());
   }
 
-  /** Gives a running node the time to write a journal's deleted segments again. */
-  public static void await(Path journalDirectory) {
-    File segments = new SegmentStore(journalDirectory).directory().toFile();
+  /** Gives a running node the time to write the deleted segments of these journals again. */
+  public static void await(Path... journalDirectories) {
     long startNs = System.nanoTime();
     long seenNs = startNs;
     for (long nowNs = startNs;
@@ -39,11 +39,16 @@ public final class RewriteDrafts {
             && nowNs - startNs < TIMEOUT_NS
             && !Thread.currentThread().isInterrupted();
         nowNs = System.nanoTime()) {
-      String[] drafts = segments.list((parent, name) -> name.startsWith(PREFIX));
-      if (drafts != null && drafts.length > 0) {
+      if (Arrays.stream(journalDirectories).anyMatch(RewriteDrafts::hasDraft)) {
         seenNs = nowNs;
       }
       LockSupport.parkNanos(POLL_NS);
     }
+  }
+
+  private static boolean hasDraft(Path journalDirectory) {
+    File segments = new SegmentStore(journalDirectory).directory().toFile();
+    String[] drafts = segments.list((parent, name) -> name.startsWith(PREFIX));
+    return drafts != null && drafts.length > 0;
   }
 }

@@ -108,9 +108,12 @@ final class ClusterBackup implements AutoCloseable {
       if (!increment.copy(isHurried, it -> !skipsSnapshots || isWorthCopying(it, before, start))) {
         continue;
       }
+      BackupManifest after = increment.manifest();
+      if (hasNewGap(before, after) && node.regainsSegments(increment.firstRetainedOutput())) {
+        continue; // the records were deleted rather than pruned, and a gap would be permanent
+      }
       isHurried = true;
       node.requireNotRestarted();
-      BackupManifest after = increment.manifest();
       if (after.lastSequence() > 0) {
         current = withoutExpired(after, agreed, increment.firstRetainedOutput());
         store.commit(current, start.plusNanos(System.nanoTime() - startNs));
@@ -129,6 +132,11 @@ final class ClusterBackup implements AutoCloseable {
             + " intact and that the journal continues. The backup is valid, but not current. Raise --rate or"
             + " hotpair.snapshot.keep, or back up the other node.",
         null);
+  }
+
+  private static boolean hasNewGap(BackupManifest before, BackupManifest after) {
+    return !Coverage.gapsAfter(after, Log.JOURNAL, before.lastSequence()).isEmpty()
+        || !Coverage.gapsAfter(after, Log.OUTPUTS, Coverage.lastOutput(before)).isEmpty();
   }
 
   private BackupException notCurrent(BackupManifest manifest) {

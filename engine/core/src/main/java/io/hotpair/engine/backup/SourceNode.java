@@ -10,6 +10,7 @@ import io.hotpair.journal.JournalException;
 import io.hotpair.journal.directory.JournalReader;
 import io.hotpair.journal.directory.NodeFiles;
 import io.hotpair.journal.manifest.BackupManifest;
+import io.hotpair.journal.segment.RewriteDrafts;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.channels.FileChannel;
@@ -105,6 +106,17 @@ final class SourceNode {
   /** Returns whether the node has pruned a record since this object was created. */
   boolean hasPruned(long sequence) {
     return JournalReader.open(directory).firstSequence() > sequence;
+  }
+
+  /**
+   * Waits while the node writes deleted segments again, and returns whether a log then begins
+   * earlier than it did.
+   */
+  boolean regainsSegments(long firstOutput) {
+    RewriteDrafts.await(directory, directory.resolve(NodeFiles.OUTPUTS));
+    JournalReader outputs = openOutputs();
+    return JournalReader.open(directory).firstSequence() < journal.firstSequence()
+        || (outputs != null && outputs.firstSequence() < firstOutput);
   }
 
   /**

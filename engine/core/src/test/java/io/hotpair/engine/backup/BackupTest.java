@@ -11,6 +11,7 @@ import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.status.LastBackup;
 import io.hotpair.engine.internal.status.NodePosition;
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.scan.JournalScan;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class BackupTest extends BackupFixture {
@@ -169,6 +171,32 @@ class BackupTest extends BackupFixture {
 
     assertEquals(ranges(1, 65), result.restorable());
     assertRestores(50, from(backup).toSequence(50));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"segments", "outputs/segments"})
+  void shouldNotTakeSegmentsThatTheNodeWritesAgainForPruned(String log) throws IOException {
+    node.runTo(10).backUp(backup);
+    node.runTo(65).snapshot().runTo(70);
+    for (Path segment : DurableFiles.list(node.directory.resolve(log)).subList(0, 2)) {
+      DurableFiles.deleteTree(segment);
+    }
+    List<String> warnings = new ArrayList<>();
+    BackupContext context = warningInto(warnings);
+    context.diskHook =
+        path -> {
+          if (log.equals("segments")) {
+            node.journal.rewriteDeleted();
+          } else if (path.toString().contains("outputs")) {
+            node.outputs.rewriteDeleted();
+          }
+        };
+
+    BackupResult result = FakeNode.run(context);
+
+    assertEquals(List.of(), warnings);
+    assertEquals(ranges(1, 70), result.restorable());
+    assertEquals(List.of(), result.missedOutputs());
   }
 
   @Test
