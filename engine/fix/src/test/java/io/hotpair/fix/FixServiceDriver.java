@@ -3,15 +3,16 @@ package io.hotpair.fix;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.BytesOperation;
+import io.hotpair.engine.kernel.state.LossField;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.Session;
-import io.hotpair.engine.service.HistoryLoss;
 import io.hotpair.fix.FixOperation.Kind;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.RecordLayout;
 import io.hotpair.journal.record.SkipTable;
 import io.hotpair.journal.sbe.OutputEncoder;
+import io.hotpair.journal.sbe.RecordKind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -107,8 +108,13 @@ final class FixServiceDriver implements AnswerOutput {
     next.sequence++;
     next.startNs = lost.startNs + (lost.sequence - next.sequence + 1_000) * 1_000_000;
     long nowNs = next.startNs + next.sequence * 1_000_000;
-    next.state.at(1, next.sequence, nowNs);
-    next.service.onHistoryLoss(new HistoryLoss(2, sequence, nowNs));
+    // Epochs of abandoned histories need not differ.
+    UnsafeBuffer loss = new UnsafeBuffer(new byte[LossField.payloadLength(2)]);
+    LossField.put(loss, 0, 2);
+    next.state.apply(
+        RecordKind.EPOCH_START,
+        1,
+        new BytesOperation().wrap(loss, 0, loss.capacity()).at(next.sequence, nowNs));
     return next;
   }
 

@@ -82,11 +82,12 @@ class LossWalkTest {
     private long expected = 1;
     private long next = 1;
     private int orders;
+    private int logons;
     private int refusals;
 
     Walk(int seed) {
       random = new SplittableRandom(seed);
-      resets = Resets.values()[seed % 3];
+      resets = List.of(Resets.values()).get(seed % 3);
       sendsNextExpected = seed % 2 == 0;
       served.policy = new SessionPolicy(resets == Resets.DAILY, false, 120);
       logOn();
@@ -109,8 +110,10 @@ class LossWalkTest {
           }
         }
       }
+      int logonsBefore = logons;
       for (int attempt = 0; attempt == 0 || deliveries == null; attempt++) {
-        assertTrue(attempt < 8, "it never gets in");
+        // The jumps must pass those of the lost history, which made at most one for each Logon.
+        assertTrue(attempt <= logonsBefore + 1, "it never gets in");
         logOn();
         while (send(100) || !wire.isEmpty()) {
           receive(100);
@@ -175,6 +178,7 @@ class LossWalkTest {
       String fields =
           (resets == Resets.AT_LOGON ? "141=Y|" : "")
               + (sendsNextExpected ? "789=" + expected + "|" : "");
+      logons++;
       long number = next++;
       audit = served.logOn("AUDIT", Kind.DROP_COPY_LOGON, number, "108=30|" + fields);
       assertEquals("", audit.refusal());

@@ -176,7 +176,10 @@ final class PairProcesses implements AutoCloseable {
       processes.kill(nodeName(1 - standby));
       startNode(standby);
       ROLES.until("the standby runs", () -> !role(standby).isEmpty());
-      watchdog.force(standby).join();
+      // It reports its first role before the watchdog knows of it.
+      ROLES.until(
+          "the watchdog accepts the promotion",
+          () -> watchdog.force(standby).handle((done, refusal) -> refusal == null).join());
     };
   }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * What a loss of history means for orders and identifiers. {@link LossWalkTest} has the reports.
  */
-class HistoryLossTest {
+class LostOperationsTest {
   private static final String RESET = "108=30|141=Y|";
   private static final String BID = "|55=5|54=1|38=1|40=2|44=10|";
   private static final String OFFER = "|55=5|54=2|38=1|40=2|44=10|60=x|";
