@@ -76,6 +76,12 @@ final class PackSlab {
     return (int) address & (capacity - 1);
   }
 
+  private int headerOf(long address) {
+    assert address >= 0 && address >= end - capacity && address < end
+        : "only an intact pack is read";
+    return indexOf(address);
+  }
+
   /** Returns whether a pack is still here. The other accessors need such a pack. */
   boolean has(long address) {
     return address >= oldest;
@@ -91,23 +97,23 @@ final class PackSlab {
   }
 
   long previous(long address) {
-    return bytes.getLong(indexOf(address) + PREVIOUS);
+    return bytes.getLong(headerOf(address) + PREVIOUS);
   }
 
   long next(long address) {
-    return bytes.getLong(indexOf(address) + NEXT);
+    return bytes.getLong(headerOf(address) + NEXT);
   }
 
   long firstNumber(long address) {
-    return bytes.getLong(indexOf(address) + FIRST_NUMBER);
+    return bytes.getLong(headerOf(address) + FIRST_NUMBER);
   }
 
   long lastNumber(long address) {
-    return bytes.getLong(indexOf(address) + LAST_NUMBER);
+    return bytes.getLong(headerOf(address) + LAST_NUMBER);
   }
 
   long lastEpoch(long address) {
-    return bytes.getLong(indexOf(address) + LAST_EPOCH);
+    return bytes.getLong(headerOf(address) + LAST_EPOCH);
   }
 
   /** Returns the epoch of the output before one that is in a pack, or 0 if that is unknown. */
@@ -128,10 +134,10 @@ final class PackSlab {
   }
 
   int offset(long address) {
-    return indexOf(address) + HEADER_LENGTH;
+    return headerOf(address) + HEADER_LENGTH;
   }
 
   int length(long address) {
-    return bytes.getInt(indexOf(address) + LENGTH);
+    return bytes.getInt(headerOf(address) + LENGTH);
   }
 }

@@ -45,6 +45,7 @@ import picocli.CommandLine.Option;
     })
 public final class SimulateCommand extends Subcommand {
   private static final int MOST_FAILURES_SHOWN = 5;
+  private static final int FIRST_SEEDS = 20;
   private static final long PROGRESS_INTERVAL = 5_000;
 
   /** A long-life run takes about as long as this many other runs. */
@@ -146,7 +147,7 @@ public final class SimulateCommand extends Subcommand {
               + "simulator chooses the faults and the cluster size that provoke each bug.")
   private boolean isBreaks;
 
-  private record Batch(SimulationOptions options, SeedRange range) {}
+  private record Batch(SimulationOptions options, SeedRange range, SimulationReport report) {}
 
   @Override
   public Integer call() {
@@ -157,8 +158,9 @@ public final class SimulateCommand extends Subcommand {
     Reached reached = new Reached();
     long failed = 0;
     List<Batch> batches = batches();
+    runFirstSeeds(batches);
     for (Batch batch : batches) {
-      failed += simulate(batch.range(), batch.options(), reached);
+      failed += finish(batch, reached);
       runs.merge(batch.options().kind(), batch.range().count(), Long::sum);
     }
     reached.table().forEach(this::printLine);
@@ -198,7 +200,9 @@ public final class SimulateCommand extends Subcommand {
           for (int watchdogCount : watchdogs) {
             SimulationOptions options =
                 new SimulationOptions(kind, nodeCount, watchdogCount, allowed, userService);
-            batches.add(new Batch(options, new SeedRange(from, count, threads, isTwice)));
+            batches.add(
+                new Batch(
+                    options, new SeedRange(from, count, threads, isTwice), new SimulationReport()));
           }
         }
       }
@@ -208,20 +212,42 @@ public final class SimulateCommand extends Subcommand {
     return batches;
   }
 
-  /** Runs a range of seeds, and returns the number of failed runs. */
-  private int simulate(SeedRange range, SimulationOptions options, Reached reached) {
-    AtomicLong done = new AtomicLong();
-    SimulationReport report =
-        Simulator.run(
-            range,
-            options,
-            result -> {
-              if (result.isFailed()) {
-                printLine(oneLine(result, options));
-              } else if (done.incrementAndGet() % PROGRESS_INTERVAL == 0) {
-                printf("%s: %d of %d seeds%n", options.label(), done.get(), range.count());
-              }
-            });
+  /** Lets the kinds of run take turns, so that a bug that only the last kind finds shows early. */
+  private void runFirstSeeds(List<Batch> batches) {
+    for (long done = 0; done < FIRST_SEEDS; done += threads) {
+      for (Batch batch : batches) {
+        if (batch.options().kind() != RunKind.LONG_LIFE) {
+          runNext(batch, threads);
+        }
+      }
+    }
+  }
+
+  private void runNext(Batch batch, long most) {
+    SimulationOptions options = batch.options();
+    AtomicLong done = new AtomicLong(batch.report().seeds());
+    long count = Math.min(most, batch.range().count() - done.get());
+    if (count == 0) {
+      return;
+    }
+    Simulator.run(
+        new SeedRange(from + done.get(), count, threads, isTwice),
+        options,
+        batch.report(),
+        result -> {
+          if (result.isFailed()) {
+            printLine(oneLine(result, options));
+          } else if (done.incrementAndGet() % PROGRESS_INTERVAL == 0) {
+            printf("%s: %d of %d seeds%n", options.label(), done.get(), batch.range().count());
+          }
+        });
+  }
+
+  /** Runs the remaining seeds of a batch, and returns the number of its failed runs. */
+  private int finish(Batch batch, Reached reached) {
+    runNext(batch, Long.MAX_VALUE);
+    SimulationOptions options = batch.options();
+    SimulationReport report = batch.report();
     report.addReachedTo(reached);
     List<SimRunResult> failures = report.failures();
     failures.stream()
@@ -229,7 +255,7 @@ public final class SimulateCommand extends Subcommand {
         .forEach(failed -> show(failed, options));
     printf(
         "%s, seeds %d to %d: %s%n",
-        options.label(), from, from + range.count() - 1, report.summary());
+        options.label(), from, from + batch.range().count() - 1, report.summary());
     return failures.size();
   }
 

@@ -37,7 +37,7 @@ public final class SimulationReport {
   }
 
   synchronized void took(long ns) {
-    tookNs = ns;
+    tookNs += ns;
   }
 
   /** Returns the runs that violated an invariant, in ascending order of seeds. */
@@ -45,6 +45,11 @@ public final class SimulationReport {
     List<SimRunResult> sorted = new ArrayList<>(failures);
     sorted.sort(Comparator.comparingLong(SimRunResult::seed));
     return sorted;
+  }
+
+  /** Returns the number of seeds that have run. */
+  public synchronized long seeds() {
+    return seeds;
   }
 
   /** Returns a digest of the traces of all runs. It does not depend on the order of the runs. */

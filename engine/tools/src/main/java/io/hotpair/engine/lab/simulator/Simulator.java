@@ -47,6 +47,16 @@ public final class Simulator {
   public static SimulationReport run(
       SeedRange seeds, SimulationOptions options, Consumer<SimRunResult> onResult) {
     SimulationReport report = new SimulationReport();
+    run(seeds, options, report, onResult);
+    return report;
+  }
+
+  /** Runs a range of seeds, and adds the results to a report. */
+  public static void run(
+      SeedRange seeds,
+      SimulationOptions options,
+      SimulationReport report,
+      Consumer<SimRunResult> onResult) {
     AtomicLong next = new AtomicLong(seeds.from());
     long begunNs = System.nanoTime();
     List<Thread> threads = new ArrayList<>();
@@ -61,7 +71,6 @@ public final class Simulator {
       join(thread);
     }
     report.took(System.nanoTime() - begunNs);
-    return report;
   }
 
   private static void join(Thread thread) {
@@ -217,6 +226,9 @@ public final class Simulator {
     LongJoin.sometimes(sim, sim.newRandom());
     BusyUpgrade.sometimes(sim, sim.newRandom());
     QuietHours.run(sim, sim.newRandom());
+    if (sim.parameters().sizes().load().burstShare() > 0) {
+      sim.faults().splits().isolateInsideBatch(sim.newRandom());
+    }
     new LateIncidents(sim, sim.newRandom()).run();
   }
 }

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
  */
 record MutationArea(String name, List<String> classes, List<String> tests) {
   private static final String ENGINE = "io.hotpair.engine.";
+  private static final String JOURNAL = "io.hotpair.journal.";
+  private static final String TRANSPORT = "io.hotpair.transport.";
 
   /** Tests that start a cluster are left out: a mutant makes them wait for minutes. */
   private static final List<String> STORAGE_TESTS =
@@ -66,10 +68,133 @@ record MutationArea(String name, List<String> classes, List<String> tests) {
                   "kernel.node.links.*",
                   "kernel.node.ring.LinkPosition*",
                   "kernel.outputs.LinkHold*"),
-              LINK_TESTS));
+              LINK_TESTS),
+          new MutationArea(
+              "snapshots",
+              inEngine(
+                  "internal.snapshot.OpenProof*",
+                  "internal.snapshot.OperationSkipper*",
+                  "internal.snapshot.SnapshotManager*",
+                  "internal.snapshot.SnapshotProof*",
+                  "internal.snapshot.SnapshotStore*",
+                  "internal.snapshot.Snapshotter*"),
+              STORAGE_TESTS),
+          new MutationArea(
+              "files",
+              inEngine(
+                  "internal.storage.DeletedFiles*",
+                  "internal.storage.Digest*",
+                  "internal.storage.HeldSnapshots*",
+                  "internal.storage.NodeDirectory*",
+                  "internal.storage.StoredViewFile*",
+                  "internal.storage.Upkeep*",
+                  "internal.watchdog.FileRegister*",
+                  "internal.watchdog.RestoredRegister*",
+                  "internal.watchdog.SlotMetadataCodec*",
+                  "internal.wire.SkipField*",
+                  "internal.wire.TimelineFrame*",
+                  "internal.wire.ViewFrame*"),
+              inEngine(
+                  "internal.storage.*Test",
+                  "internal.watchdog.*Register*Test",
+                  "internal.wire.*Test")),
+          new MutationArea(
+              "pipeline",
+              inEngine(
+                  "kernel.node.pipeline.*",
+                  "kernel.node.ring.*",
+                  "kernel.node.ForcedReporter*",
+                  "kernel.node.membership.CommitRule*",
+                  "kernel.node.membership.ForcedNodes*"),
+              inEngine(
+                  "kernel.node.pipeline.*Test",
+                  "kernel.node.ring.*Test",
+                  "kernel.node.InsideARunTest",
+                  "kernel.node.ParallelFsyncTest",
+                  "kernel.node.TruncationTest",
+                  "kernel.node.membership.CommitRuleTest")),
+          new MutationArea(
+              "sessions",
+              inEngine(
+                  "kernel.node.sessions.ClientRelay*",
+                  "kernel.node.sessions.Egress*",
+                  "kernel.node.sessions.IngressFeed*",
+                  "kernel.node.sessions.PendingOperations*",
+                  "kernel.node.sessions.SessionEgress*",
+                  "kernel.node.sessions.SessionTimeouts*",
+                  "kernel.client.Outbox*",
+                  "kernel.client.TimelineFilter*",
+                  "internal.adapter.ClientChannel*"),
+              inEngine(
+                  "kernel.node.sessions.*Test", "kernel.client.*Test", "kernel.node.BacklogTest")),
+          new MutationArea(
+              "outputs",
+              inEngine(
+                  "kernel.outputs.Feed*",
+                  "kernel.outputs.LaggingFeed*",
+                  "kernel.outputs.OutputSender*",
+                  "kernel.outputs.PackSlab*",
+                  "kernel.outputs.StreamPacks*",
+                  "kernel.outputs.Subscriber*"),
+              inEngine("kernel.outputs.*Test")),
+          new MutationArea(
+              "state",
+              inEngine(
+                  "kernel.state.LossField*",
+                  "kernel.state.OperationChecksums*",
+                  "kernel.state.OutputStreams*",
+                  "kernel.state.Record*",
+                  "kernel.state.ReplicatedState*",
+                  "kernel.state.Reply*",
+                  "kernel.state.ServiceCalls*",
+                  "kernel.state.Session",
+                  "kernel.state.StateSnapshot*",
+                  "kernel.state.WindowField*"),
+              inEngine("kernel.state.*Test")),
+          new MutationArea(
+              "sites",
+              inEngine(
+                  "kernel.node.membership.FollowedSites*",
+                  "kernel.watchdog.SiteActions*",
+                  "kernel.watchdog.takeover.RegisterContent*",
+                  "kernel.watchdog.views.SiteSwitchRule*"),
+              inEngine("kernel.watchdog.ScenarioTest", "kernel.watchdog.Takeover*Test")),
+          new MutationArea(
+              "journal",
+              in(
+                  JOURNAL,
+                  "directory.Membership*",
+                  "directory.OpenDirectory*",
+                  "disk.HeldFile*",
+                  "record.Batch*",
+                  "record.Pack*",
+                  "record.Run*",
+                  "record.SkipTable*",
+                  "segment.SegmentFile*",
+                  "segment.SegmentStore*",
+                  "writer.*"),
+              in(JOURNAL, "*Test")),
+          new MutationArea(
+              "transport",
+              in(
+                  TRANSPORT,
+                  "message.BatchFrame*",
+                  "message.OfferBatches*",
+                  "socket.Burst*",
+                  "socket.CoalescingReader*",
+                  "socket.InboundStream*",
+                  "socket.ReceiveEndpoint*",
+                  "socket.Segments*",
+                  "socket.SendEndpoint*",
+                  "socket.SendingSocket*"),
+              in(TRANSPORT, "message.*Test", "socket.*Test")));
 
   private static List<String> inEngine(String... globs) {
-    return Arrays.stream(globs).map(glob -> ENGINE + glob).toList();
+    return in(ENGINE, globs);
+  }
+
+  private static List<String> in(String prefix, String... globs) {
+    return Arrays.stream(globs).map(glob -> prefix + glob).toList();
   }
 
   /** Parses a comma-separated list of {@code all}, the names of areas, and globs of classes. */

@@ -16,12 +16,12 @@ import org.xml.sax.SAXException;
 /** Sums up PIT's XML report by area, and lists the surviving mutants. */
 final class MutationReport {
   private final List<Mutant> mutants = new ArrayList<>();
-  private final Path sources;
+  private final List<Path> sources;
 
   private record Mutant(
       String type, int line, String change, String status, boolean isKilled, String killer) {}
 
-  MutationReport(Path xml, Path sources)
+  MutationReport(Path xml, List<Path> sources)
       throws IOException, ParserConfigurationException, SAXException {
     this.sources = sources;
     NodeList all =
@@ -76,7 +76,13 @@ final class MutationReport {
   }
 
   private String describe(Mutant mutant) throws IOException {
-    Path file = sources.resolve(mutant.type().replaceAll("\\$.*", "").replace('.', '/') + ".java");
+    String name = mutant.type().replaceAll("\\$.*", "").replace('.', '/') + ".java";
+    Path file =
+        sources.stream()
+            .map(root -> root.resolve(name))
+            .filter(Files::exists)
+            .findFirst()
+            .orElseThrow();
     return String.format(
         Locale.ROOT,
         "%s:%d  %s: %s%n    %s",

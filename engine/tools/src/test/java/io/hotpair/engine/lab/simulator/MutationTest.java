@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Lets PIT plant faults in the core, and reports which of them the simulator and the unit tests
- * miss. {@code -Dmutate} selects the {@linkplain MutationArea#parse classes}. Without it, the test
- * mutates one small class, to show that the command works.
+ * Lets PIT plant faults in the core, the journal and the transport, and reports which of them the
+ * simulator and the unit tests miss. {@code -Dmutate} selects the {@linkplain MutationArea#parse
+ * classes}. Without it, the test mutates one small class, to show that the command works.
  */
 @Tag("slow")
 class MutationTest {
@@ -31,8 +31,13 @@ class MutationTest {
       Integer.getInteger(MutationSeeds.PROPERTY, SELECTION == null ? 1 : 4);
   private static final int HOURS = 8;
   private static final Path ENGINE = TestFiles.HOME.resolve("engine").toAbsolutePath();
-  private static final Path SOURCES = ENGINE.resolve("core/src/main/java");
-  private static final Path CLASSES = ENGINE.resolve("core/target/classes");
+  private static final List<Path> MODULES =
+      List.of(
+          ENGINE.resolve("core"),
+          ENGINE.resolveSibling("journal"),
+          ENGINE.resolveSibling("transport"));
+  private static final List<Path> SOURCES = inModules("src/main/java");
+  private static final List<Path> CLASSES = inModules("target/classes");
   private static final Path TARGET = ENGINE.resolve("tools/target");
   private static final Path PIT = TARGET.resolve("pitest");
   private static final Path REPORT = TARGET.resolve("mutations.txt");
@@ -57,8 +62,8 @@ class MutationTest {
             "org.pitest.mutationtest.commandline.MutationCoverageReport",
             "--targetClasses=" + join(areas.stream().flatMap(area -> area.classes().stream())),
             "--targetTests=" + join(testsOf(areas)),
-            "--mutableCodePaths=" + CLASSES,
-            "--sourceDirs=" + SOURCES,
+            "--mutableCodePaths=" + join(CLASSES.stream().map(Path::toString)),
+            "--sourceDirs=" + join(SOURCES.stream().map(Path::toString)),
             "--classPathFile=" + writeClassPath(),
             "--includeLaunchClasspath=false",
             "--jvmArgs=" + join(jvmOptions()),
@@ -75,6 +80,10 @@ class MutationTest {
     assertTrue(report.killed() > 0, "no mutant was killed: see " + REPORT);
   }
 
+  private static List<Path> inModules(String directory) {
+    return MODULES.stream().map(module -> module.resolve(directory)).toList();
+  }
+
   private static Stream<String> testsOf(List<MutationArea> areas) {
     return Stream.concat(
         Stream.of(MutationSeeds.class.getName()),
@@ -84,8 +93,8 @@ class MutationTest {
   /** PIT looks for tests only in directories, and Maven supplies the other modules as jars. */
   private Path writeClassPath() throws IOException {
     List<String> entries = new ArrayList<>();
-    entries.add(CLASSES.toString());
-    entries.add(ENGINE.resolve("core/target/test-classes").toString());
+    CLASSES.forEach(classes -> entries.add(classes.toString()));
+    inModules("target/test-classes").forEach(classes -> entries.add(classes.toString()));
     entries.add(ENGINE.resolve("samples/target/test-classes").toString());
     entries.addAll(List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
     entries.add(PIT.resolve("junit-platform-launcher.jar").toString());

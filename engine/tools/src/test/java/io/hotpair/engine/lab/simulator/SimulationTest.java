@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.lab.simulator.base.Mix;
+import io.hotpair.engine.lab.simulator.base.Reached;
 import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.bugs.Focus;
 import io.hotpair.engine.lab.simulator.cluster.BugInjector;
@@ -15,11 +17,14 @@ import io.hotpair.engine.lab.simulator.plan.RunKind;
 import io.hotpair.engine.lab.simulator.plan.SimulationOptions;
 import io.hotpair.engine.lab.simulator.scripts.Scenarios;
 import io.hotpair.engine.lab.simulator.service.UserService;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Simulation runs from fixed ranges of seeds, which {@code -Dhotpair.test.seed=N} moves. To repeat
  * one run, use {@code hotpair simulate --from SEED --seeds 1 --kinds KIND --nodes N --watchdogs N}.
  */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SimulationTest {
   private static final long FIRST_SEED = Long.getLong("hotpair.test.seed", 1);
   private static final int QUICK_SEEDS = 40;
@@ -36,6 +42,19 @@ class SimulationTest {
   private static final int FURTHER_SEEDS = 1_000;
   private static final int EVENTS = 80;
   private static final int THREADS = Runtime.getRuntime().availableProcessors();
+  private static final int GATE_SEEDS = 100;
+  private static final int SYSTEM_SEEDS = 80;
+  private static final int RECOVERY_SEEDS = 50;
+  private static final int LONG_LIFE_SEEDS = 2;
+
+  /** Too few runs reach these for a stable gate. Each only costs a client another request. */
+  private static final Set<Capacity> SELDOM =
+      Set.of(Capacity.REFUSED_MESSAGES, Capacity.LAGGING_SKIPPED);
+
+  /** The ranges that have run, so that a test can count what other tests' runs have reached. */
+  private final Map<Runs, SimulationReport> reports = new HashMap<>();
+
+  private record Runs(SeedRange seeds, SimulationOptions options) {}
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
@@ -145,7 +164,7 @@ class SimulationTest {
   @Tag("optimized")
   @Tag("gate")
   void shouldPassFurtherRunsOfSystems(int watchdogs) {
-    SimulationReport report = run(RunKind.SYSTEM, 80, watchdogs);
+    SimulationReport report = run(RunKind.SYSTEM, SYSTEM_SEEDS, watchdogs);
     assertTrue(report.count("pruned outputs of links") >= 5, report::summary);
     for (Situation event :
         List.of(Situation.LINK_STOPPED, Situation.LINK_MOVED, Situation.FORCED_PROMOTION)) {
@@ -189,23 +208,46 @@ class SimulationTest {
   @Tag("optimized")
   @Tag("gate")
   void shouldPassFurtherRunsWithPermanentFaultsAndLongLives(int watchdogs) {
-    run(RunKind.PERMANENT, 100, watchdogs);
-    run(RunKind.LONG_LIFE, 2, watchdogs);
-    run(RunKind.RECOVERY, 50, watchdogs);
+    run(RunKind.PERMANENT, GATE_SEEDS, watchdogs);
+    run(RunKind.LONG_LIFE, LONG_LIFE_SEEDS, watchdogs);
+    run(RunKind.RECOVERY, RECOVERY_SEEDS, watchdogs);
   }
 
-  private static SimulationReport run(RunKind kind, int seeds, int watchdogs) {
+  /** Only the transient runs are this test's own. The gate's other tests make the rest anyway. */
+  @Test
+  @Tag("slow")
+  @Tag("optimized")
+  @Tag("gate")
+  void shouldReachEveryRareSituationAndCapacity() {
+    Reached reached = new Reached();
+    for (int watchdogs : new int[] {1, 3}) {
+      run(RunKind.TRANSIENT, GATE_SEEDS, watchdogs).addReachedTo(reached);
+      run(RunKind.PERMANENT, GATE_SEEDS, watchdogs).addReachedTo(reached);
+      run(RunKind.LONG_LIFE, LONG_LIFE_SEEDS, watchdogs).addReachedTo(reached);
+      run(RunKind.RECOVERY, RECOVERY_SEEDS, watchdogs).addReachedTo(reached);
+      run(RunKind.SYSTEM, SYSTEM_SEEDS, watchdogs).addReachedTo(reached);
+    }
+    run(RunKind.SITE_SWITCH, QUICK_SEEDS, 1).addReachedTo(reached);
+    run(RunKind.SITE_LOSS, QUICK_SEEDS, 1).addReachedTo(reached);
+
+    reached.table().forEach(System.out::println);
+    assertEquals(List.of(), reached.missed(SELDOM), "what no run has reached");
+  }
+
+  private SimulationReport run(RunKind kind, int seeds, int watchdogs) {
     return run(
         new SeedRange(FIRST_SEED, seeds, THREADS, false),
         options(2).with(kind).withSize(Math.max(2, watchdogs), watchdogs));
   }
 
-  private static SimulationReport run(int offset, int seeds, int nodes, boolean isTwice) {
+  private SimulationReport run(int offset, int seeds, int nodes, boolean isTwice) {
     return run(new SeedRange(FIRST_SEED + offset, seeds, THREADS, isTwice), options(nodes));
   }
 
-  private static SimulationReport run(SeedRange seeds, SimulationOptions options) {
-    SimulationReport report = Simulator.run(seeds, options, result -> {});
+  private SimulationReport run(SeedRange seeds, SimulationOptions options) {
+    SimulationReport report =
+        reports.computeIfAbsent(
+            new Runs(seeds, options), runs -> Simulator.run(seeds, options, result -> {}));
     System.out.println(options.label() + ": " + report.summary());
     List<SimRunResult> failures = report.failures();
     assertTrue(failures.isEmpty(), () -> describe(failures, options));

@@ -73,6 +73,11 @@ public final class ProducerQueue {
     return BitUtil.findNextPositivePowerOfTwo(2 * entryLength(payloadLength));
   }
 
+  /** Returns the capacity for a number of timers, which is a power of two. */
+  static int capacityForTimers(int count) {
+    return count * entryLength(Long.BYTES);
+  }
+
   private static int entryLength(int payloadLength) {
     return BitUtil.align(HEADER_LENGTH + payloadLength, HEADER_LENGTH);
   }

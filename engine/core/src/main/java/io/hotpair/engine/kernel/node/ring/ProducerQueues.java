@@ -56,7 +56,9 @@ public final class ProducerQueues {
     perCycle = capacities.get(Capacity.PRODUCED_PER_CYCLE);
     idleQueues = capacities.get(Capacity.IDLE_PRODUCERS);
     publisher = new SlotPublisher(ring, true);
-    timers = new ProducerQueue(this, 0, initialBytes.intValue(), maxBytes.intValue());
+    // With fewer places than the ring has, operations would overtake due timers without bound (L6).
+    int timerBytes = Math.max(maxCapacity, ProducerQueue.capacityForTimers(ring.size()));
+    timers = new ProducerQueue(this, 0, initialBytes.intValue(), timerBytes);
     timers.isScheduled.set(true); // every poll reads it
     ring.reserveFor(timers::timerCount);
   }

@@ -96,6 +96,16 @@ class ProducerQueuesTest {
   }
 
   @Test
+  void shouldQueueAsManyTimersAsALargeRingTakes() {
+    OperationRing large = new OperationRing(1 << 17, 8);
+    ProducerQueue timers = new ProducerQueues(large).forTimers();
+
+    for (int id = 1; id <= large.clientSlots(); id++) {
+      assertTrue(timers.offer(RecordKind.TIMER, id, bytes, Long.BYTES), "timer " + id);
+    }
+  }
+
+  @Test
   void shouldLetATimerPassABacklogOfOperations() {
     ProducerQueue queue = queues.forSession(-1);
     for (int i = 0; i < 60; i++) {

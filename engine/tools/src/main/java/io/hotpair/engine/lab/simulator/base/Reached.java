@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Counts how often one or more runs have reached each {@link Situation} and each {@link Capacity}.
@@ -67,8 +68,9 @@ public final class Reached {
   }
 
   /** Returns the descriptions of what no run has reached. */
-  public List<String> missed() {
+  public List<String> missed(Set<Capacity> exempt) {
     Map<String, Count> all = byDescription();
+    exempt.forEach(capacity -> all.remove(describe(capacity)));
     all.values().removeIf(count -> count.times > 0);
     return List.copyOf(all.keySet());
   }
@@ -84,10 +86,14 @@ public final class Reached {
     return lines;
   }
 
+  private static String describe(Capacity capacity) {
+    return capacity + " is reached";
+  }
+
   private Map<String, Count> byDescription() {
     Map<String, Count> all = new LinkedHashMap<>();
     situations.forEach((situation, count) -> all.put(situation.description(), count));
-    capacities.forEach((capacity, count) -> all.put(capacity + " is reached", count));
+    capacities.forEach((capacity, count) -> all.put(describe(capacity), count));
     return all;
   }
 }

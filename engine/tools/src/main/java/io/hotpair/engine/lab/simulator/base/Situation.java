@@ -7,6 +7,7 @@ package io.hotpair.engine.lab.simulator.base;
  */
 public enum Situation {
   SPLIT_BATCH("a datagram ends inside a batch"),
+  TRUNCATION("a journal is truncated"),
   TRUNCATION_INSIDE_BATCH("a journal is truncated inside a batch"),
   PAUSE_INSIDE_BATCH("the apply stage's turn ends inside a batch"),
   DEATH_DURING_FSYNC("a process dies during an fsync"),
@@ -35,6 +36,7 @@ public enum Situation {
   NAME_RELEASED("a client releases its name"),
   ABANDONED_CLAIM("an in-process client never commits a claim"),
   VIEW_CHANGE_DURING_CLAIM("the view changes while an in-process client holds a claim"),
+  BLACKOUT("all hosts lose power at once"),
   FORCED_PROMOTION("an operator promotes a stale node"),
   LINK_STOPPED("a link stops"),
   LINK_MOVED("an operator moves a link"),

@@ -1,5 +1,7 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
+import io.hotpair.engine.lab.simulator.base.Situation;
+
 /**
  * Cuts the power of all hosts at once. The history may lose only the records that no journal has
  * kept, and the cluster must return without an operator. It must be fully redundant before.
@@ -31,6 +33,6 @@ public final class Blackout {
     sim.loseHistoryAfter(kept);
     sim.checks().forgetEpochs();
     sim.processes().forEach(SimNode::revive);
-    sim.count("blackouts");
+    sim.reach(Situation.BLACKOUT);
   }
 }

@@ -21,6 +21,7 @@ import io.hotpair.journal.sbe.AdmitDecoder;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.transport.frame.FrameRejections;
 import io.hotpair.transport.sbe.MessageHeaderDecoder;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,7 +44,7 @@ public final class Checks {
 
   private final SimRun sim;
   private final ReadinessCheck readiness;
-  private final TimerChecks timers = new TimerChecks();
+  private final TimerChecks timers;
   private final long[] checkedCommitted;
   private final long[] checkedApplied;
   private final Long2LongHashMap sequencerOf = new Long2LongHashMap(NOBODY);
@@ -66,6 +67,7 @@ public final class Checks {
 
   Checks(SimRun sim) {
     this.sim = sim;
+    timers = new TimerChecks(sim.parameters().sizes().pipeline().ringSize());
     readiness = new ReadinessCheck(sim);
     checkedCommitted = new long[sim.maxEndpoints()];
     checkedApplied = new long[sim.maxEndpoints()];
@@ -421,6 +423,10 @@ public final class Checks {
    * answers.
    */
   boolean hasRecovered() {
+    return hasRecoveredButForSubscribers() && areSubscribersCaughtUp();
+  }
+
+  boolean hasRecoveredButForSubscribers() {
     View view = sim.watchdog().view();
     long end = sim.history().committed();
     firstLookNs = Math.min(firstLookNs, sim.nowNs());
@@ -454,12 +460,17 @@ public final class Checks {
         return false;
       }
     }
+    return Arrays.stream(sim.clients()).allMatch(ClientProcess::isIdle);
+  }
+
+  private boolean areSubscribersCaughtUp() {
+    View view = sim.watchdog().view();
     OutputStreams outputs =
         sim.processOf(view.members().get(0)).pipeline().replicated().outputStreams();
     for (ClientProcess client : sim.clients()) {
       OutputConsumer subscriber = client.subscriber();
       long last = outputs == null ? 0 : outputs.lastNumber(subscriber.streamId());
-      if (!client.isIdle() || subscriber.number() != last) {
+      if (subscriber.number() != last) {
         return false;
       }
     }

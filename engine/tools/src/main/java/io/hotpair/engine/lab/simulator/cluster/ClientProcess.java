@@ -200,7 +200,8 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
     separateSubscriber = random.happens(SEPARATE_SUBSCRIBER) ? new SeparateSubscriber() : null;
     hasForeignCluster = sim.parameters().has(Fault.OTHER_PAIR) && random.happens(FOREIGN_CLUSTER);
     if (sim.parameters().has(Fault.API_MISUSE)) {
-      faulty = new FaultyClient(connect(reply -> {}), ++lastId, random);
+      int operationLimit = sim.parameters().sizes().configuration().operationMaxLength();
+      faulty = new FaultyClient(connect(reply -> {}), ++lastId, operationLimit, random);
     }
     wire = connect(reply -> session.onReply(reply));
     session =
@@ -395,6 +396,11 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
     nextNs = Math.min(nextNs, sim.nowNs() + sim.parameters().stepNs());
   }
 
+  /** Makes this client offer several operations at its next step. */
+  void burst() {
+    workload.burst();
+  }
+
   /** Sets whether this client keeps its session's window full. */
   public void flood(boolean value) {
     workload.flood(value);
@@ -429,6 +435,11 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
    */
   public String awaitedByVisitors() {
     return visitors == null ? null : visitors.awaited();
+  }
+
+  /** See {@link Visitors#leastOutput}. */
+  public long leastOutputOfVisitors() {
+    return visitors == null ? Long.MAX_VALUE : visitors.leastOutput();
   }
 
   /** Makes a client that has stopped offer some more operations. */

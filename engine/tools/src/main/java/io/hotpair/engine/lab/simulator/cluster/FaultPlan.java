@@ -19,6 +19,7 @@ public final class FaultPlan {
   static final String SHORTAGE = "a simulated shortage";
 
   private static final String NAME = "fault";
+
   private static final long PROMOTION_NS = 10_000_000;
   private static final long MIN_CLOCK_SKEW_NS = 1_000_000_000L;
   private static final long MAX_CLOCK_SKEW_NS = 40 * 86_400_000_000_000L;
@@ -325,8 +326,8 @@ public final class FaultPlan {
   }
 
   /** Partitions a node from the other nodes and the watchdogs for a while. It still receives. */
-  void silence(SimNode node) {
-    long forNs = 3 * lasting();
+  void silence(SimNode node, long forNs, SimRandom ofFault) {
+    random = ofFault;
     for (int id = 0; id < parameters.nodes(); id++) {
       if (id != node.id()) {
         cut(node.endpoint(), id, 2, forNs);
@@ -447,7 +448,7 @@ public final class FaultPlan {
     return List.copyOf(happened);
   }
 
-  BatchSplits splits() {
+  public BatchSplits splits() {
     return splits;
   }
 

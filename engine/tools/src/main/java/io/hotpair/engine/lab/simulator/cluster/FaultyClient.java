@@ -16,13 +16,14 @@ import org.agrona.concurrent.UnsafeBuffer;
  * refuse its requests, and keep serving the other clients.
  */
 final class FaultyClient {
-  private static final int OVERSIZED = 2048;
 
   private final ClientWire wire;
   private final long id;
+  private final int oversizedLength;
   private final SimRandom random;
 
-  FaultyClient(ClientWire wire, long id, SimRandom random) {
+  FaultyClient(ClientWire wire, long id, int operationLimit, SimRandom random) {
+    oversizedLength = 2 * operationLimit + 1; // a late incident may double the limit
     this.wire = wire;
     this.id = id;
     this.random = random;
@@ -45,11 +46,11 @@ final class FaultyClient {
   }
 
   void sendOne(OutputMerge.Taker taker) {
-    UnsafeBuffer oversized = new UnsafeBuffer(new byte[OVERSIZED]);
+    UnsafeBuffer oversized = new UnsafeBuffer(new byte[oversizedLength]);
     wire.openSession(id);
     switch (random.below(9)) {
-      case 0 -> wire.offer(id, 1, oversized, 0, OVERSIZED);
-      case 1 -> wire.query(id, 1, 0, false, null, oversized, OVERSIZED);
+      case 0 -> wire.offer(id, 1, oversized, 0, oversizedLength);
+      case 1 -> wire.query(id, 1, 0, false, null, oversized, oversizedLength);
       case 2 -> wire.openSession(-id);
       case 3 ->
           wire.follow(new Subscription.Request(id, 0, -1, "unknown"), new OutputMerge(0, 0, taker));

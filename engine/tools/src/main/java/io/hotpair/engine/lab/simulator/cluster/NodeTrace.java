@@ -62,6 +62,7 @@ final class NodeTrace implements NodeEvents {
   @Override
   public void onJournalTruncated(long lastSequence, long formerLastSequence) {
     sim.checks().onTruncated(node, lastSequence);
+    sim.reach(Situation.TRUNCATION);
     sim.faults().splits().onTruncated(node, lastSequence);
     node.past().onJournalTruncated(lastSequence, formerLastSequence);
     event("truncates to # from #", lastSequence, formerLastSequence);

@@ -19,6 +19,7 @@ import io.hotpair.engine.lab.simulator.storage.SimHost;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.transport.frame.FrameRejections;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -246,7 +247,17 @@ public final class SimRun {
 
   /** Waits until every process has caught up, and checks what the nodes have stored. */
   public void requireRecovery() {
-    require(() -> checks.hasRecovered() && builds.hasRecovered());
+    BooleanSupplier isRecovered = () -> checks.hasRecovered() && builds.hasRecovered();
+    long received = receivedOutputs();
+    while (!await(isRecovered, LIVENESS_NS)) {
+      // Tiny capacities and long outputs slow a lagging subscriber, but must never stop it.
+      if (parameters.sizes().hasUsualOutputs()
+          || !checks.hasRecoveredButForSubscribers()
+          || receivedOutputs() <= received) {
+        throw notRecovered();
+      }
+      received = receivedOutputs();
+    }
     checks.atEnd();
     processes.stream().filter(SimNode::isUp).forEach(node -> StorageChecks.atEnd(this, node));
     processes.stream().filter(SimNode::isUp).forEach(closedSessions::check);
@@ -255,9 +266,17 @@ public final class SimRun {
   /** Runs until a condition is true, and fails the run if that takes too long. */
   public void require(BooleanSupplier condition) {
     if (!await(condition, LIVENESS_NS)) {
-      checks.atEnd();
-      throw new Violation("all-is-well-again", prefix + checks.describeState() + builds);
+      throw notRecovered();
     }
+  }
+
+  private Violation notRecovered() {
+    checks.atEnd();
+    return new Violation("all-is-well-again", prefix + checks.describeState() + builds);
+  }
+
+  private long receivedOutputs() {
+    return Arrays.stream(clients).mapToLong(client -> client.subscriber().number()).sum();
   }
 
   /** Runs until a condition is true. Returns false if the timeout passes first. */

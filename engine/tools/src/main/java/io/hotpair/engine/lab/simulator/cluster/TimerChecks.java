@@ -15,11 +15,17 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class TimerChecks {
   /** A few times the ring, which may be full of operations when the timer expires. */
-  private static final int MAX_OVERTAKING = 200;
+  private static final double OVERTAKING_PER_SLOT = 200.0 / 64;
+
+  private final int maxOvertaking;
 
   // For each committed record, its timestamp and the number of operations up to it.
   private final LongArrayList timestamps = new LongArrayList();
   private final LongArrayList operations = new LongArrayList();
+
+  TimerChecks(int ringSize) {
+    maxOvertaking = (int) (OVERTAKING_PER_SLOT * ringSize);
+  }
 
   /** Takes the next record of the history, which may replace records that were lost. */
   void onCommitted(byte[] bytes) {
@@ -36,7 +42,7 @@ final class TimerChecks {
             ? SimTimers.scheduledAt(RecordNumbers.storedTimerId(record))
             : 0;
     // Too many have overtaken the timer if this operation already followed its deadline.
-    int index = Collections.binarySearch(operations, before - MAX_OVERTAKING);
+    int index = Collections.binarySearch(operations, before - maxOvertaking);
     if (scheduledAt > 0
         && index >= 0
         && timestamps.getLong(index)
@@ -44,7 +50,7 @@ final class TimerChecks {
       throw new Violation(
           "timers-do-not-starve",
           "about "
-              + MAX_OVERTAKING
+              + maxOvertaking
               + " operations or more overtook the timer of record "
               + scheduledAt);
     }

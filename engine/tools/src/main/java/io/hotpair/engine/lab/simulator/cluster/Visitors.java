@@ -154,6 +154,19 @@ final class Visitors implements SessionListener {
     idleSinceNs = sim.nowNs();
   }
 
+  /**
+   * Returns the last output of the subscriber that is furthest behind, or -1 if the trader waits.
+   */
+  long leastOutput() {
+    return stage != Stage.DONE
+        ? -1
+        : readers.stream()
+            .filter(reader -> !reader.isDone)
+            .mapToLong(reader -> reader.consumer.number())
+            .min()
+            .orElse(Long.MAX_VALUE);
+  }
+
   long wantedOutputs() {
     return readers.isEmpty() ? 0 : readers.get(0).wanted;
   }

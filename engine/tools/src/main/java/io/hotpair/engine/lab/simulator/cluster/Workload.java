@@ -66,6 +66,7 @@ final class Workload implements SessionListener {
   private long nextQueryNs;
   private boolean isUnlimited;
   private boolean isFlooding;
+  private boolean isBurstDue;
 
   /** The operations to offer although the client has stopped. */
   private int extra;
@@ -171,14 +172,15 @@ final class Workload implements SessionListener {
 
   /** Offers one operation, or a burst that travels as a batch. */
   private void offerSome(ClientSession session, boolean isStopped) {
-    boolean isBurst = random.happens(sim.parameters().sizes().load().burstShare());
+    boolean isBurst = isBurstDue || random.happens(sim.parameters().sizes().load().burstShare());
+    isBurstDue = false;
     long wanted = isBurst ? random.scaled(2, 2L * session.config().window()) : 1;
     int count = 0;
     while (count < wanted && offer(session, isStopped)) {
       count++;
     }
     // Bursts change the shape of the load more than its rate.
-    nextOfferNs += count / 2 * sim.parameters().thinkNs();
+    nextOfferNs += count * sim.parameters().thinkNs() / 3;
   }
 
   private QueryMode unsequencedMode() {
@@ -375,6 +377,11 @@ final class Workload implements SessionListener {
   /** Sets whether the callers keep the session's window full. */
   void flood(boolean value) {
     isFlooding = value;
+  }
+
+  void burst() {
+    isBurstDue = true;
+    nextOfferNs = 0;
   }
 
   void offerMore(int operations) {

@@ -286,6 +286,19 @@ public final class FrameEdits {
     return inside;
   }
 
+  /** Returns the last sequence in a live frame's batch, or 0 for any other frame. */
+  public static long lastInBatch(Frame frame) {
+    long last = 0;
+    if (frame.stream() == StreamType.RECORDS && frame.hasPack()) {
+      BatchReader batch = new BatchReader();
+      batch.load(frame.buffer(), 0, frame.length());
+      while (batch.next()) {
+        last = batch.sequence();
+      }
+    }
+    return last;
+  }
+
   /** Returns a live frame with some consecutive records of a live frame's batch. */
   public static Frame batchPart(Frame frame, LongPredicate isKept) {
     BatchReader sent = new BatchReader();

@@ -173,7 +173,8 @@ public final class RunParameters {
     ackHoldNs = random.happens(0.5) ? random.scaled(MS / 10, 5 * MS) : 0;
     Deployment owners = Deployment.draw(has(Fault.SECOND_PROCESS), isLinked, random.split());
     deployment = isScripted || isFocused ? Deployment.USUAL : owners;
-    sizes = Sizes.USUAL;
+    Sizes drawnSizes = Sizes.draw(isScripted, isLinked, random.split());
+    sizes = stress == null ? drawnSizes : Sizes.USUAL;
     storage =
         StorageParameters.draw(
             has(Fault.SHORT_RETENTION), sizes.configuration().digestInterval(), random.split());
@@ -185,7 +186,7 @@ public final class RunParameters {
     draw(Fault.FAULTY_SNAPSHOTS, allowed, isFocused ? 0 : 0.15, frequencyNs, random);
     draw(Fault.PAUSE, allowed, isFocused ? 0 : share, frequencyNs / 4, random);
     draw(Fault.SHUTDOWN, allowed, share, frequencyNs, random);
-    draw(Fault.SPLIT_BATCH, allowed, isFocused ? 0 : 0.5, frequencyNs / 2, random);
+    draw(Fault.SPLIT_BATCH, allowed, isFocused ? 0 : 0.7, frequencyNs / 2, random);
     boolean isMixed =
         isInjected.test(InjectedBug.OVERLAP_FSYNCS_WITH_A_MAPPED_STANDBY)
             || (stress == null && durability == Durability.FORCED && random.happens(0.3));

@@ -84,9 +84,14 @@ public record Sizes(
             powerOfTwo(1 << 16, 1 << 20, random)),
         new Load(
             random.happens(0.8) ? random.scaled(2, 50) / 100.0 : 0,
-            random.happens(0.5) || hasLongOperations
+            random.happens(0.7) || hasLongOperations
                 ? (int) random.scaled(64, operationLimit + 1)
                 : 0));
+  }
+
+  /** Returns whether lagging subscribers are served as fast as the runs' deadlines assume. */
+  public boolean hasUsualOutputs() {
+    return load.longestOperation() == 0 && capacities == DrawnCapacities.PRODUCTION;
   }
 
   private static int powerOfTwo(int least, int greatest, SimRandom random) {

@@ -27,12 +27,21 @@ final class StandingBacklog {
     sim.runFor(50_000_000);
     ClientProcess gateway = random.oneOf(clients);
     gateway.receiveVisitors();
-    if (!sim.await(() -> gateway.awaitedByVisitors() == null, LIMIT_NS + gateway.inboxDelayNs())) {
+    if (!sim.await(() -> gateway.awaitedByVisitors() == null, LIMIT_NS + gateway.inboxDelayNs())
+        && !areSubscribersOnlySlow(sim, gateway)) {
       throw new Violation("backlog-is-no-failure", gateway.awaitedByVisitors());
     }
     sim.reach(Situation.STANDING_BACKLOG);
     clients.forEach(client -> client.flood(false));
     sim.processes().forEach(SimNode::repair);
     sim.requireRecovery();
+  }
+
+  /** Tiny capacities and long outputs slow a lagging subscriber, but must never stop it. */
+  private static boolean areSubscribersOnlySlow(SimRun sim, ClientProcess gateway) {
+    long least = gateway.leastOutputOfVisitors();
+    return !sim.parameters().sizes().hasUsualOutputs()
+        && least >= 0
+        && sim.await(() -> gateway.leastOutputOfVisitors() > least, LIMIT_NS);
   }
 }

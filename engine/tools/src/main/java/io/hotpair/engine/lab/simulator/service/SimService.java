@@ -31,8 +31,8 @@ public final class SimService implements ReplicatedService {
   public static final String NEVER_CLOSED = "visitor";
 
   /**
-   * The length of an operation in bytes. An operation consists of four longs: client, number, key
-   * and value.
+   * The length of an operation without padding, which also lengthens its output. An operation
+   * consists of four longs: client, number, key and value.
    */
   public static final int OPERATION_LENGTH = 4 * Long.BYTES;
 
@@ -231,7 +231,8 @@ public final class SimService implements ReplicatedService {
           operation,
           isLinked ? Forwarded.decode(operation.buffer(), operation.offset()).hops() : 0);
       outputs.buffer().putLong(0, result);
-      outputs.toStream(1, value % 61 == 1 ? LARGE_LENGTH : Long.BYTES);
+      int padded = Long.BYTES + Math.max(0, operation.length() - OPERATION_LENGTH);
+      outputs.toStream(1, value % 61 == 1 ? LARGE_LENGTH : Math.min(padded, LARGE_LENGTH));
       long owner =
           isLinked ? 0 : operation.buffer().getLong(operation.offset(), ByteOrder.LITTLE_ENDIAN);
       outputs.toOwner(owner, Long.BYTES);
