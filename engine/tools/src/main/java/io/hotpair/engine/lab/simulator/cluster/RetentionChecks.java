@@ -34,18 +34,21 @@ final class RetentionChecks {
     }
   }
 
-  /** Checks that the outputs have exceeded a limit, and that the replay has passed them (O4). */
-  static void beforePruningOutputs(SimRun sim, SimNode node, long upTo) {
+  /**
+   * Checks that the outputs have exceeded a limit, and that the replay has passed them (O4). An age
+   * counts only if the node's clock and the replicated time both show it (E2).
+   */
+  static void beforePruningOutputs(SimRun sim, SimNode node, long upTo, long replicatedNs) {
     SimDisk log = node.disk().outputs();
     OutputLimits limits = sim.parameters().storage().outputs();
-    long ageMs =
-        TimeUnit.NANOSECONDS.toMillis(node.wallNs())
-            - TimeUnit.NANOSECONDS.toMillis(log.output(upTo).timestampNs());
+    long madeMs = TimeUnit.NANOSECONDS.toMillis(log.output(upTo).timestampNs());
+    long ageMs = TimeUnit.NANOSECONDS.toMillis(node.wallNs()) - madeMs;
+    long replicatedAgeMs = TimeUnit.NANOSECONDS.toMillis(replicatedNs) - madeMs;
     // The size limit includes the preallocated next segment.
     long bytes = log.length(log.first(), log.last()) + limits.segmentBytes();
     if (ageMs <= limits.maxAgeMs() && bytes <= limits.maxBytes()) {
       failForOutput(sim, node, upTo + ", which is within the limits of its log");
-    } else if (bytes <= limits.maxBytes() && !isOldInReplicatedTime(sim, node, upTo)) {
+    } else if (bytes <= limits.maxBytes() && replicatedAgeMs <= limits.maxAgeMs()) {
       sim.fail(
           new Violation(
               "no-single-clock-deletes",
@@ -53,16 +56,6 @@ final class RetentionChecks {
     } else if (upTo > node.pipeline().outputs().said()) {
       failForOutput(sim, node, upTo + ", which its replay has not reached");
     }
-  }
-
-  /**
-   * The replicated time cannot have advanced beyond the last timestamp by more than the run has
-   * lasted (E2). Wrong clocks are off by seconds or days.
-   */
-  private static boolean isOldInReplicatedTime(SimRun sim, SimNode node, long position) {
-    long latestNs = node.pipeline().appliedTimestampNs() + sim.nowNs() + sim.nowNs() / 100;
-    long ageNs = latestNs - node.disk().outputs().output(position).timestampNs();
-    return TimeUnit.NANOSECONDS.toMillis(ageNs) >= sim.parameters().storage().outputs().maxAgeMs();
   }
 
   /** Checks that a joining node gives up only outputs that a primary no longer has (J1). */

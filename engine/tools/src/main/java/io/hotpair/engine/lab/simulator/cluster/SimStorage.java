@@ -34,6 +34,10 @@ final class SimStorage implements StoragePort {
   private boolean hasFailed;
   private boolean wasLow;
 
+  // The last applied timestamp, and the monotonic time at which the output thread first saw it.
+  private long timestampNs;
+  private long timestampSeenNs;
+
   /** The log of the outputs that a catch-up has copied last, or null. */
   private SimDisk copies;
 
@@ -101,6 +105,18 @@ final class SimStorage implements StoragePort {
   /** Returns whether the disk has failed or has been low on space since the launch. */
   boolean hasFailed() {
     return hasFailed || wasLow;
+  }
+
+  void beforeOutputTurn() {
+    if (timestampNs != node.pipeline().appliedTimestampNs()) {
+      timestampNs = node.pipeline().appliedTimestampNs();
+      timestampSeenNs = node.monotonicNs();
+    }
+  }
+
+  /** Returns the latest time that the node can derive from its records. */
+  private long replicatedNs() {
+    return timestampNs == 0 ? 0 : timestampNs + node.monotonicNs() - timestampSeenNs;
   }
 
   @Override
@@ -280,7 +296,7 @@ final class SimStorage implements StoragePort {
       sim.history().onOutputsReleased(log, upTo);
       sim.event(node.name(), "prunes its outputs up to #", upTo);
       if (!wasLow && !disk.isNearlyFull()) { // a catch-up may delete further outputs to make room
-        RetentionChecks.beforePruningOutputs(sim, node, upTo);
+        RetentionChecks.beforePruningOutputs(sim, node, upTo, replicatedNs());
       }
       sim.reach(Situation.OUTPUTS_PRUNED);
     }

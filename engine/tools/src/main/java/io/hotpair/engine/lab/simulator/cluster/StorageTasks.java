@@ -107,6 +107,7 @@ final class StorageTasks {
   }
 
   void runOutputThread() {
+    port.beforeOutputTurn();
     try {
       outputs.doWork();
     } catch (Exception e) {
