@@ -90,10 +90,16 @@ final class NodeTrace implements NodeEvents {
   @Override
   public void onDivergence(
       long agreedSequence, long sequence, long ownDigest, int peerId, long peerDigest) {
-    if (!sim.checks().hasHadFlippedBit(node.id()) && !sim.checks().hasHadFlippedBit(peerId)) {
+    if (!mayDiffer(node.id(), sequence) && !mayDiffer(peerId, sequence)) {
       throw new Violation(
           "digests-agree", node.name() + " and node-" + peerId + " differ at sequence " + sequence);
     }
+  }
+
+  private boolean mayDiffer(int nodeId, long sequence) {
+    return sim.checks().hasHadFlippedBit(nodeId)
+        || sim.processes().stream()
+            .anyMatch(it -> it.id() == nodeId && it.services().replays().mayHaveChanged(sequence));
   }
 
   @Override

@@ -24,6 +24,7 @@ final class ReplayChecks {
   private final SimRun sim;
   private final SimNode node;
   private @Nullable Change change;
+  private long firstChanged = Long.MAX_VALUE;
 
   /** A build that answers the operations from one record to another differently. */
   private record Change(long from, long to, boolean isOtherBuild, SimDisk before) {}
@@ -36,7 +37,13 @@ final class ReplayChecks {
   /** Changes the service of the stopped node. A changed library does not count as another build. */
   void install(long from, long to, boolean isOtherBuild) {
     sim.event(node.name(), "gets a service that changes the records # to #", from, to);
+    firstChanged = from;
     change = new Change(from, to, isOtherBuild, node.disk().remains(false));
+  }
+
+  /** A heartbeat can carry a changed digest before the replay reaches the next stored one. */
+  boolean mayHaveChanged(long sequence) {
+    return sequence >= firstChanged;
   }
 
   boolean isInstalled() {

@@ -32,7 +32,8 @@ public final class BusyUpgrade {
   }
 
   public static void sometimes(SimRun sim, SimRandom random) {
-    if (sim.parameters().has(Fault.UPGRADE)) {
+    // A failure of a user's service should be minimized to the faults that it needs.
+    if (sim.parameters().has(Fault.UPGRADE) || sim.userService().isPresent()) {
       return;
     }
     long replayRecords = sim.parameters().storage().snapshots().schedule().replayRecords();

@@ -70,6 +70,7 @@ public final class Scenarios {
     long incarnation = primary.incarnation();
     watchdog.crash(0);
     run(50);
+    sim.require(sim.checks()::isRedundant); // a refusal may stop a node that was removed meanwhile
     RegistrationRequest first = primary.adapters().registration().own();
     long otherCluster = watchdog.register().clusterId() + 1;
     watchdog
