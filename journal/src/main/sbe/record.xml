@@ -33,7 +33,7 @@
       <validValue name="SESSION_OPEN" description="Opens a client's session. The payload is SessionOpened. From rules version 10, a remote client's session window (int32) follows.">5</validValue>
       <validValue name="SESSION_CLOSE" description="Closes a client's session. From rules version 8, one byte of payload gives the primary's reason: 1 for a timeout, 2 for lost history.">6</validValue>
       <validValue name="TIMER" description="Fires a timer. clientSequence is the timer's correlation id. There is no payload.">7</validValue>
-      <validValue name="RULES" description="Changes the rules version for all later records. The payload is Rules. From rules version 10, clientSequence is the session window, or 0.">8</validValue>
+      <validValue name="RULES" description="Changes the rules version for all later records. The payload is Rules. From rules version 10, clientSequence is the session window, or 0. From rules version 11, sessionId is the loss epoch if the whole earlier history may have been lost, or else 0.">8</validValue>
       <validValue name="OUTPUT" description="An output of the service. It occurs only in an output log. The payload begins with Output.">9</validValue>
       <validValue name="QUERY" description="A read-only query. clientSequence is the query's number. The payload begins with Query.">10</validValue>
       <validValue name="SESSION_NAME" description="Opens, resumes or releases a session's durable name. The payload is NameRequest, and clientSequence is the request's lastApplied.">11</validValue>

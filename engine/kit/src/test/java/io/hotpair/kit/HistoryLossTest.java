@@ -132,6 +132,24 @@ class HistoryLossTest {
     assertEquals(List.of(restored.clusters().get(0).sequence()), lastKept());
   }
 
+  @Test
+  @Tag("slow")
+  @SuppressWarnings("try") // the node only needs to run
+  void shouldReportThePromotionOfAnEmptyNode() {
+    assertEquals(1, ticket());
+    Settings empty = node(0);
+    Settings watchdog = pair.settings().with(Setting.DIR, directory.resolve("watchdog"));
+    pair.close();
+
+    try (Watchdog arbiter = Watchdog.launch(watchdog);
+        Replica alone = launch(empty)) {
+      Await.await(
+          "the node is promoted", () -> arbiter.force(0).handle((any, e) -> e == null).join());
+      Await.await("the service is told", () -> !losses.isEmpty());
+    }
+    assertEquals(List.of(1L), lastKept());
+  }
+
   private Settings node(int id) {
     return pair.settings()
         .with(Setting.NODE_ID, id)

@@ -206,7 +206,7 @@ final class ViewChange {
       protocol.onEpochStarted();
       boolean isNewCluster = journal.lastSequence() == journal.epochs().size(); // only EpochStarts
       if (isNewCluster) {
-        pipeline.rules().begin(view);
+        pipeline.rules().begin(view, lossUpTo(view.epoch()));
       }
     }
   }
@@ -216,13 +216,18 @@ final class ViewChange {
    * journal that has reached the loss epoch has also reported it, in the record that reached it.
    */
   private long lossBetween(long previousEpoch, long epoch) {
-    long lossEpoch = register == null ? LossField.NONE : register.kept().lossEpoch();
-    if (lossEpoch <= previousEpoch || lossEpoch > epoch) {
+    long lossEpoch = lossUpTo(epoch);
+    if (lossEpoch <= previousEpoch) {
       return LossField.NONE;
     }
     pipeline.journalAll(); // the last RULES record may still wait in the ring
     return RulesFeature.LOSSES_ARE_REPORTED.isIn(pipeline.rules().inForce())
         ? lossEpoch
         : LossField.NONE;
+  }
+
+  private long lossUpTo(long epoch) {
+    long lossEpoch = register == null ? LossField.NONE : register.kept().lossEpoch();
+    return lossEpoch <= epoch ? lossEpoch : LossField.NONE;
   }
 }

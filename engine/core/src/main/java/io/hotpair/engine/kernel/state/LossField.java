@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.state;
 
+import io.hotpair.engine.service.Operation;
 import io.hotpair.journal.sbe.EpochStartDecoder;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
@@ -7,7 +8,8 @@ import org.agrona.MutableDirectBuffer;
 
 /**
  * The loss epoch in an EPOCH_START record, which tells the service that history may be lost (H1).
- * Every epoch begins with that record, so no operation can come before the call.
+ * Every epoch begins with that record, so no operation can come before the call. If the whole
+ * history is lost, the RULES record that follows states the loss epoch instead.
  */
 public final class LossField {
   /** The value of an epoch that begins with all committed records. */
@@ -32,5 +34,10 @@ public final class LossField {
     return length == EpochStartDecoder.BLOCK_LENGTH + Long.BYTES
         ? buffer.getLong(offset + EpochStartDecoder.BLOCK_LENGTH, ByteOrder.LITTLE_ENDIAN)
         : NONE;
+  }
+
+  /** Returns the loss epoch of a RULES record, which has no session, or {@link #NONE}. */
+  static long ofRules(Operation record) {
+    return record.sessionId();
   }
 }

@@ -160,7 +160,8 @@ public final class ReplicatedState implements ServiceContext {
       case LINK_MOVE -> onLinkMove(record);
       case TIMER -> onTimer(RecordNumbers.timerId(record), record.timestampNs());
       case RULES -> onRulesRecord(record);
-      case EPOCH_START -> onEpochStart(record);
+      case EPOCH_START ->
+          reportLoss(LossField.of(record.buffer(), record.offset(), record.length()), record);
       case ADMIT, CANCEL_ADMIT, OUTPUT, QUERY, NULL_VAL -> {
         // These records do not affect the service.
       }
@@ -360,8 +361,7 @@ public final class ReplicatedState implements ServiceContext {
     }
   }
 
-  private void onEpochStart(Operation record) {
-    long lossEpoch = LossField.of(record.buffer(), record.offset(), record.length());
+  private void reportLoss(long lossEpoch, Operation record) {
     if (lossEpoch != LossField.NONE) {
       calls.onHistoryLoss(new HistoryLoss(lossEpoch, record.sequence() - 1, record.timestampNs()));
       senders.finishClosing(record.timestampNs());
@@ -407,6 +407,7 @@ public final class ReplicatedState implements ServiceContext {
       // Under the former rules, the buffer of a restored node differs from a running node's.
       senders.reportEarlierNames(record.timestampNs(), this::cleanOutputBuffer);
     }
+    reportLoss(LossField.ofRules(record), record);
   }
 
   /**

@@ -41,7 +41,8 @@ class SessionWindowTest {
   }
 
   private void rules(int version, int window) {
-    apply(records.rules(new RuleVersions(version, 1), state.rules(), new byte[0], window));
+    RuleVersions next = new RuleVersions(version, 1);
+    apply(records.rules(next, state.rules(), new byte[0], window, LossField.NONE));
   }
 
   private void send(long sessionId, long from, long to) {

@@ -50,7 +50,9 @@ final class RecordText {
     StringBuilder out = new StringBuilder();
     out.append(record.sequence()).append(" e").append(record.epoch()).append(' ');
     out.append(Timestamps.text(record.timestampNs())).append(' ').append(record.kind());
-    if (record.sessionId() != 0 && record.kind() != RecordKind.OUTPUT) {
+    if (record.sessionId() != 0
+        && record.kind() != RecordKind.OUTPUT
+        && record.kind() != RecordKind.RULES) {
       out.append(" session ").append(record.sessionId());
     }
     if (record.clientSequence() != 0 || record.kind() == RecordKind.LINK_MOVE) {
@@ -224,6 +226,9 @@ final class RecordText {
       case RULES -> {
         RuleVersions next = RulesRecord.next(buffer, at);
         json.put("hotpairRules", next.hotpair()).put("serviceRules", next.service());
+        if (record.sessionId() != LossField.NONE) {
+          json.put("lossEpoch", record.sessionId());
+        }
       }
       case OUTPUT -> {
         if (SessionIds.isInProcess(record.sessionId())) {

@@ -8,6 +8,7 @@ import io.hotpair.engine.kernel.node.membership.UpgradeRule;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
 import io.hotpair.engine.kernel.node.ring.RingSlot;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
+import io.hotpair.engine.kernel.state.LossField;
 import io.hotpair.engine.kernel.state.RulesRecord;
 import io.hotpair.engine.kernel.state.WindowField;
 import io.hotpair.engine.protocol.View;
@@ -65,9 +66,13 @@ public final class RulesVersionTracker {
   /**
    * Publishes the initial rules version of a new cluster, directly after its first EpochStart
    * record.
+   *
+   * @param lossEpoch the epoch before which a whole history may be lost, or {@link LossField#NONE}.
+   *     The EpochStart record cannot report that loss, because no rules are in force yet (H1).
    */
-  public void begin(View view) {
-    raise(upgrade.highest(view, journaled, ALL), view);
+  public void begin(View view, long lossEpoch) {
+    RuleVersions first = upgrade.highest(view, journaled, ALL);
+    raise(first, view, RulesFeature.LOSSES_ARE_REPORTED.isIn(first) ? lossEpoch : LossField.NONE);
   }
 
   /**
@@ -79,14 +84,15 @@ public final class RulesVersionTracker {
       report(BlockedUpgrade.NOTHING);
     } else if (!protocol.isAdmitting() && !isRaising()) {
       long without = protocol.peers().givenUp(applicable);
-      raise(upgrade.highest(protocol.view(), journaled, without), protocol.view());
+      raise(upgrade.highest(protocol.view(), journaled, without), protocol.view(), LossField.NONE);
       reportBlockingNodes();
     }
   }
 
-  private void raise(RuleVersions next, View view) {
+  private void raise(RuleVersions next, View view, long lossEpoch) {
     int stated = RulesFeature.SESSIONS_KEEP_THEIR_WINDOW.isIn(next) ? window : WindowField.ABSENT;
-    if (!next.equals(journaled) && publisher.rules(next, journaled, nameFor(next), stated)) {
+    if (!next.equals(journaled)
+        && publisher.rules(next, journaled, nameFor(next), stated, lossEpoch)) {
       assert next.covers(journaled) : "rules versions only rise";
       underWay = next;
       underWayInEpoch = view.epoch();

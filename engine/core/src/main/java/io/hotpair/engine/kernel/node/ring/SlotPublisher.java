@@ -260,8 +260,11 @@ public final class SlotPublisher {
   /**
    * Publishes a record that changes the rules version, and may name the service and the session
    * window.
+   *
+   * @param lossEpoch the loss that the record reports to the service, or {@link LossField#NONE}.
    */
-  public boolean rules(RuleVersions next, RuleVersions former, byte[] serviceName, int window) {
+  public boolean rules(
+      RuleVersions next, RuleVersions former, byte[] serviceName, int window, long lossEpoch) {
     long position = ring.tryClaim();
     if (position == OperationRing.FULL) {
       return false;
@@ -269,7 +272,7 @@ public final class SlotPublisher {
     assert next.hotpair() >= former.hotpair() && next.service() >= former.service()
         : "rules versions never fall";
     int length = RulesEncoder.BLOCK_LENGTH + serviceName.length;
-    RingSlot slot = claimed(position, RecordKind.RULES, 0, window, length);
+    RingSlot slot = claimed(position, RecordKind.RULES, lossEpoch, window, length);
     slot.buffer().putBytes(RecordLayout.PAYLOAD_OFFSET + RulesEncoder.BLOCK_LENGTH, serviceName);
     rules
         .wrap(slot.buffer(), RecordLayout.PAYLOAD_OFFSET)
