@@ -1,9 +1,9 @@
 package io.hotpair.engine.process.standalone;
 
 import io.hotpair.engine.flow.SentOperation;
+import io.hotpair.engine.internal.check.UsedInstanceCheck;
 import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
-import io.hotpair.engine.internal.snapshot.UsedInstanceCheck;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.service.ReplicatedService;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.cli.CommandRun;
-import io.hotpair.engine.internal.snapshot.UsedInstanceCheck;
+import io.hotpair.engine.internal.check.UsedInstanceCheck;
 import io.hotpair.engine.lab.simulator.service.UserOperations;
 import io.hotpair.engine.process.standalone.OperationsRun;
 import io.hotpair.engine.service.ReplicatedService;

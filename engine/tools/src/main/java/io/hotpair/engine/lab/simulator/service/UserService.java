@@ -1,7 +1,7 @@
 package io.hotpair.engine.lab.simulator.service;
 
+import io.hotpair.engine.internal.check.UsedInstanceCheck;
 import io.hotpair.engine.internal.snapshot.ServiceInstances;
-import io.hotpair.engine.internal.snapshot.UsedInstanceCheck;
 import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.process.standalone.OperationsRun;
 import io.hotpair.engine.service.ReplicatedService;

@@ -1,4 +1,4 @@
-package io.hotpair.engine.internal.snapshot;
+package io.hotpair.engine.internal.check;
 
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.service.SnapshotInput;
@@ -115,7 +115,7 @@ public final class UsedInstanceCheck {
   }
 
   /** Compares a used state that has just read a snapshot with a new one that {@link Run#begin}s. */
-  static Optional<String> compare(ReplicatedState used, Supplier<? extends Run> runs) {
+  public static Optional<String> compare(ReplicatedState used, Supplier<? extends Run> runs) {
     return search(
         runs,
         true,

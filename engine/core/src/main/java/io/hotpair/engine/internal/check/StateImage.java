@@ -1,4 +1,4 @@
-package io.hotpair.engine.internal.snapshot;
+package io.hotpair.engine.internal.check;
 
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
