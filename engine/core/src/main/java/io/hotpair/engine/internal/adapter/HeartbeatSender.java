@@ -76,7 +76,9 @@ public final class HeartbeatSender {
             + (node.protocol().isInactive()
                 ? Math.max(intervalNs, UNAWAITED_INTERVAL_NS)
                 : intervalNs);
-    return beat(publisher, nowNs, node.digests().lastSequence());
+    // A digest of a replay that is still unconfirmed would look like a divergence (S9).
+    long digestSequence = node.isReplayUnconfirmed() ? 0 : node.digests().lastSequence();
+    return beat(publisher, nowNs, digestSequence);
   }
 
   /** Sends a heartbeat immediately, with the digest at the given sequence. */

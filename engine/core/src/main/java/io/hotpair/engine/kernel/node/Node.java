@@ -289,7 +289,7 @@ public final class Node implements AutoCloseable {
    * Thread-safe.
    */
   public boolean isReplayUnconfirmed() {
-    return applyStage.replayCheck().isPending();
+    return pipeline.isReplayUnconfirmed();
   }
 
   /** Returns the source of the digests that this node stores. */

@@ -97,7 +97,10 @@ public final class PeerInbox {
    * this node must stop serving.
    */
   public long onDigest(int fromId, long lastEpoch, long sequence, long digest) {
-    return comparison.onDigest(fromId, lastEpoch, sequence, digest);
+    // A changed service must stop with its replay's mismatch, which names the remedies (S9).
+    return pipeline.isReplayUnconfirmed()
+        ? 0
+        : comparison.onDigest(fromId, lastEpoch, sequence, digest);
   }
 
   /** Handles an infrequent control message from a peer. */

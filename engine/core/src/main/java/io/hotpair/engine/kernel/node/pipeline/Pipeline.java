@@ -294,6 +294,11 @@ public final class Pipeline {
     return replay.isDone() && protocol.isAligned() && !(protocol.isOutside() && isRestoring());
   }
 
+  /** See {@link ReplayCheck#isPending}. */
+  public boolean isReplayUnconfirmed() {
+    return applyStage.replayCheck().isPending();
+  }
+
   /** Returns whether a snapshot has replaced the journal, but not yet the state. */
   public boolean isRestoring() {
     return applyStage.applied() < installedSequence;
