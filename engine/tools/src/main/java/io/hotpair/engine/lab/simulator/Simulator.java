@@ -13,6 +13,7 @@ import io.hotpair.engine.lab.simulator.plan.RunLimits;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.lab.simulator.plan.SimulationOptions;
 import io.hotpair.engine.lab.simulator.scripts.BusyUpgrade;
+import io.hotpair.engine.lab.simulator.scripts.CleanShutdown;
 import io.hotpair.engine.lab.simulator.scripts.LateIncidents;
 import io.hotpair.engine.lab.simulator.scripts.LongJoin;
 import io.hotpair.engine.lab.simulator.scripts.LongLife;
@@ -225,6 +226,7 @@ public final class Simulator {
     }
     LongJoin.sometimes(sim, sim.newRandom());
     BusyUpgrade.sometimes(sim, sim.newRandom());
+    CleanShutdown.sometimes(sim, sim.newRandom());
     QuietHours.run(sim, sim.newRandom());
     if (sim.parameters().sizes().load().burstShare() > 0) {
       sim.faults().splits().isolateInsideBatch(sim.newRandom());

@@ -159,7 +159,11 @@ final class EmbeddedClient {
       if (isMisusing()) {
         ApiMisuse.withoutClaim(ingress);
       }
-      if (ingress.tryClaim(SimService.OPERATION_LENGTH) != InProcessIngress.CLAIMED) {
+      int longest = sim.parameters().sizes().load().longestOperation();
+      long length =
+          random.between(
+              SimService.OPERATION_LENGTH, Math.max(longest, SimService.OPERATION_LENGTH));
+      if (ingress.tryClaim((int) length) != InProcessIngress.CLAIMED) {
         return;
       }
       buffer = ingress.buffer();
