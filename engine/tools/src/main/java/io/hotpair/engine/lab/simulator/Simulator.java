@@ -224,9 +224,13 @@ public final class Simulator {
     if (sites != null) {
       sites.switchWithoutFaults();
     }
-    LongJoin.sometimes(sim, sim.newRandom());
-    BusyUpgrade.sometimes(sim, sim.newRandom());
-    CleanShutdown.sometimes(sim, sim.newRandom());
+    // These take snapshots without a fault, so a minimized run would not name what a service needs
+    // to fail.
+    if (!sim.userService().isPresent()) {
+      LongJoin.sometimes(sim, sim.newRandom());
+      BusyUpgrade.sometimes(sim, sim.newRandom());
+      CleanShutdown.sometimes(sim, sim.newRandom());
+    }
     QuietHours.run(sim, sim.newRandom());
     if (sim.parameters().sizes().load().burstShare() > 0) {
       sim.faults().splits().isolateInsideBatch(sim.newRandom());
