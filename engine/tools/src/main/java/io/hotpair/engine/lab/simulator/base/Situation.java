@@ -38,6 +38,7 @@ public enum Situation {
   VIEW_CHANGE_DURING_CLAIM("the view changes while an in-process client holds a claim"),
   BLACKOUT("all hosts lose power at once"),
   FORCED_PROMOTION("an operator promotes a stale node"),
+  LOSS_REPORTED("the service learns that history may be lost"),
   LINK_STOPPED("a link stops"),
   LINK_MOVED("an operator moves a link"),
   STANDING_BACKLOG("clients log in and subscribe during a standing backlog");

@@ -45,6 +45,7 @@ public final class Checks {
   private final SimRun sim;
   private final ReadinessCheck readiness;
   private final TimerChecks timers;
+  private final LossChecks losses;
   private final long[] checkedCommitted;
   private final long[] checkedApplied;
   private final Long2LongHashMap sequencerOf = new Long2LongHashMap(NOBODY);
@@ -69,6 +70,7 @@ public final class Checks {
     this.sim = sim;
     timers = new TimerChecks(sim.parameters().sizes().pipeline().ringSize());
     readiness = new ReadinessCheck(sim);
+    losses = new LossChecks(sim);
     checkedCommitted = new long[sim.maxEndpoints()];
     checkedApplied = new long[sim.maxEndpoints()];
   }
@@ -141,6 +143,10 @@ public final class Checks {
   /** Makes abandoned processes count again only once they have a record of a new epoch. */
   void forgetEpochs() {
     sequencerOf.clear();
+  }
+
+  void onHistoryLost() {
+    losses.onLoss();
   }
 
   public void abandon(SimNode node) {
@@ -270,6 +276,7 @@ public final class Checks {
       if (isNew) {
         sim.history().checkCloseReason(node.name(), node.disk().bytes(sequence));
         timers.onCommitted(node.disk().bytes(sequence));
+        losses.onCommitted(node.disk().bytes(sequence));
         sim.closedSessions().onCommitted(node.disk().bytes(sequence));
       }
       if (isNew && link != null) {

@@ -433,6 +433,7 @@ public final class SimRun {
   /** Takes back the history after a sequence. The clients start again. */
   public void loseHistoryAfter(long sequence) {
     history.truncate(sequence);
+    checks.onHistoryLost();
     incomingLink().ifPresent(link -> link.checks().onTargetLoss(sequence));
     outgoingLink().ifPresent(link -> link.checks().onSourceLoss());
 

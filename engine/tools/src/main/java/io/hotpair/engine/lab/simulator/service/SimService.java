@@ -7,6 +7,7 @@ import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.SimulatedCrash;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.service.CloseReason;
+import io.hotpair.engine.service.HistoryLoss;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ReplicatedService;
@@ -297,6 +298,12 @@ public final class SimService implements ReplicatedService {
     if (isTimerSkipped) {
       throw new Violation("skips-keep-their-effect", "a skipped timer fires again");
     }
+  }
+
+  @Override
+  public void onHistoryLoss(HistoryLoss loss) {
+    time(loss.timestampNs());
+    hash = Mix.of(Mix.of(hash, loss.epoch()), loss.lastKeptSequence());
   }
 
   private void forward(Operation operation, long hops) {
