@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.state;
 
 import io.hotpair.engine.service.Operation;
+import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.sbe.EpochStartDecoder;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
@@ -34,6 +35,15 @@ public final class LossField {
     return length == EpochStartDecoder.BLOCK_LENGTH + Long.BYTES
         ? buffer.getLong(offset + EpochStartDecoder.BLOCK_LENGTH, ByteOrder.LITTLE_ENDIAN)
         : NONE;
+  }
+
+  /** Returns the loss epoch that any record in a journal states, or {@link #NONE}. */
+  public static long ofStored(RecordFields record) {
+    return switch (record.kind()) {
+      case EPOCH_START -> of(record.buffer(), record.payloadOffset(), record.payloadLength());
+      case RULES -> record.sessionId();
+      default -> NONE;
+    };
   }
 
   /** Returns the loss epoch of a RULES record, which has no session, or {@link #NONE}. */

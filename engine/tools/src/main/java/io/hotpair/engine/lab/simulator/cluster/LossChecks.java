@@ -20,6 +20,9 @@ final class LossChecks {
   /** The epochs from before the latest loss. Their uncommitted records can still commit. */
   private final Set<Long> earlierEpochs = new HashSet<>();
 
+  /** The sequence of the history's first RULES record. */
+  private long firstRules = Long.MAX_VALUE;
+
   private boolean isReportDue;
 
   LossChecks(SimRun sim) {
@@ -39,13 +42,17 @@ final class LossChecks {
   /** Takes the next record of the history. */
   void onCommitted(byte[] bytes) {
     RecordFlyweight record = decode(bytes);
-    long lossEpoch =
-        record.kind() == RecordKind.EPOCH_START
-            ? LossField.of(record.buffer(), record.payloadOffset(), record.payloadLength())
-            : LossField.NONE;
+    boolean hasRules = record.sequence() > firstRules;
+    if (!hasRules) {
+      firstRules = record.kind() == RecordKind.RULES ? record.sequence() : Long.MAX_VALUE;
+    }
+    if (!hasRules && record.kind() == RecordKind.EPOCH_START) {
+      return; // the first RULES record reports the loss of a whole history
+    }
+    long lossEpoch = LossField.ofStored(record);
     if (lossEpoch != LossField.NONE) {
       sim.reach(Situation.LOSS_REPORTED);
-      if (previousEpoch(record) >= lossEpoch) {
+      if (hasRules && (record.kind() == RecordKind.RULES || previousEpoch(record) >= lossEpoch)) {
         throw new Violation(INVARIANT, "record " + record.sequence() + " reports an old loss");
       }
     }
