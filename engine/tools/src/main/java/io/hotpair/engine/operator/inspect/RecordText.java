@@ -144,7 +144,7 @@ final class RecordText {
   static boolean hasForm(RecordFlyweight record) {
     int length = record.payloadLength();
     return switch (record.kind()) {
-      case EPOCH_START -> length == LossField.payloadLength(lossEpoch(record));
+      case EPOCH_START -> length == LossField.payloadLength(LossField.ofStored(record));
       case ADMIT, CANCEL_ADMIT -> length == AdmitDecoder.BLOCK_LENGTH;
       case RULES -> length >= RulesDecoder.BLOCK_LENGTH;
       case SESSION_OPEN -> {
@@ -164,8 +164,11 @@ final class RecordText {
     };
   }
 
-  private static long lossEpoch(RecordFlyweight record) {
-    return LossField.of(record.buffer(), record.payloadOffset(), record.payloadLength());
+  private static void putLossEpoch(RecordFlyweight record, Json json) {
+    long lossEpoch = LossField.ofStored(record);
+    if (lossEpoch != LossField.NONE) {
+      json.put("lossEpoch", lossEpoch);
+    }
   }
 
   private static int window(RecordFlyweight record) {
@@ -189,9 +192,7 @@ final class RecordText {
         if (start.isForced() == 1) {
           json.put("forced", true);
         }
-        if (lossEpoch(record) != LossField.NONE) {
-          json.put("lossEpoch", lossEpoch(record));
-        }
+        putLossEpoch(record, json);
       }
       case ADMIT, CANCEL_ADMIT -> {
         AdmitDecoder admit = new AdmitDecoder();
@@ -226,9 +227,7 @@ final class RecordText {
       case RULES -> {
         RuleVersions next = RulesRecord.next(buffer, at);
         json.put("hotpairRules", next.hotpair()).put("serviceRules", next.service());
-        if (record.sessionId() != LossField.NONE) {
-          json.put("lossEpoch", record.sessionId());
-        }
+        putLossEpoch(record, json);
       }
       case OUTPUT -> {
         if (SessionIds.isInProcess(record.sessionId())) {
