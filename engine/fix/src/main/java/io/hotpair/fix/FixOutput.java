@@ -4,6 +4,7 @@ import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgType;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.Text;
 
 import com.paritytrading.philadelphia.FIXMessage;
+import com.paritytrading.philadelphia.FIXValue;
 import io.hotpair.engine.service.Outputs;
 import java.nio.ByteBuffer;
 
@@ -36,6 +37,11 @@ final class FixOutput {
     message.reset();
     message.addField(MsgType).setChar(type);
     return message;
+  }
+
+  /** Adds a field that repeats a value of the counterparty. */
+  void quote(int tag, FIXValue value) {
+    message.addField(tag).setString(keepsBytes ? Fields.text(value) : value.toString());
   }
 
   /** Adds a Text field, truncated to the maximum length of a value. */

@@ -111,7 +111,7 @@ final class LogonRules {
   void onLoss() {
     for (FixSession session : sessions.all()) {
       long number = rules.logout(session, "the venue may have lost operations: log on again");
-      session.receipts.lastSent = session.receipts.lastReport; // a lost Logon may have fetched them
+      session.receipts.onLoss(number);
       session.recovery.onLoss(session.numbering, number);
     }
   }
@@ -179,15 +179,21 @@ final class LogonRules {
     }
     long lowLogons = isReset ? 0 : session.lowLogons;
     session.lowLogons = 0;
-    session.receipts.lastSent = session.receipts.lastReport;
-    session.isLoggedOn = true;
     session.logonNs = logon.nowNs;
     session.ids.follow(logon.days, logon.nowNs);
+    long sequence = Fields.integerOrNone(logon.message, MsgSeqNum);
+    // A Logon with too high a number must not block the orders of a corrected one.
+    session.recovery.returnedNumber =
+        isReset ? 0 : Math.min(session.recovery.returnedNumber, sequence);
     if (isReturning) {
       session.recovery.returnedMs = session.logonSentMs;
+      session.recovery.returnedNumber = sequence;
       session.ids.onLoss(losses.latestNs());
+      // Like a report during the absence, the News must not hide that the absence had no other.
       losses.report(session, isNewDropCopy);
     }
+    session.receipts.lastSent = session.receipts.lastReport;
+    session.isLoggedOn = true;
     if (isRecovering(session)) {
       rules.testRequest(session); // its answer ends the recovery
     }

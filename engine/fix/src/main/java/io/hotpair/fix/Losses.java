@@ -2,6 +2,7 @@ package io.hotpair.fix;
 
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.News;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.Headline;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgSeqNum;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.NoLinesOfText;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.OrigSendingTime;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.PossDupFlag;
@@ -80,11 +81,14 @@ final class Losses {
 
   /**
    * Returns whether a lost history may have accepted an order whose ClOrdID is unknown. That holds
-   * for all orders from before the session's return, which is measured by the counterparty's clock.
+   * for all orders from before the session's return, by the counterparty's numbers or clock.
    */
   boolean mayInclude(FixSession session, FIXMessage order) throws Refusal {
     if (losses.isEmpty()) {
       return false;
+    }
+    if (Fields.integer(order, MsgSeqNum) < session.recovery.returnedNumber) {
+      return true; // even if the counterparty's clock was set back meanwhile
     }
     long returnedMs = session.recovery.returnedMs;
     long safeMs = Math.max(returnedMs, TimeUnit.NANOSECONDS.toMillis(latestNs()));

@@ -17,7 +17,7 @@ final class Receipts {
   long firstUnconfirmed;
   long lastReport;
 
-  /** The last report that a gateway may have sent. */
+  /** A gateway may have sent the reports up to this output. */
   long lastSent;
 
   /** Treats every output so far as an unconfirmed report that may have been sent. */
@@ -47,6 +47,16 @@ final class Receipts {
       lastSent = isLoggedOn ? number : lastSent;
       firstUnconfirmed = firstUnconfirmed == 0 ? number : firstUnconfirmed;
     }
+  }
+
+  /**
+   * Records that a lost Logon may have fetched the waiting reports. They may also still wait, so
+   * {@link #lastSent} must not become the last report: the next one would move the quiet range.
+   *
+   * @param logout the first output after the loss
+   */
+  void onLoss(long logout) {
+    lastSent = lastSent == lastReport ? lastSent : logout;
   }
 
   boolean hasUnconfirmed() {

@@ -38,6 +38,9 @@ final class Recovery {
   /** The SendingTime of the first Logon after the latest loss, or 0. */
   long returnedMs;
 
+  /** The lowest MsgSeqNum of a Logon since the latest loss, or 0 after a later reset. */
+  long returnedNumber;
+
   State state() {
     return state;
   }
@@ -86,6 +89,7 @@ final class Recovery {
     out.accept(proposals);
     out.accept(reportedNs);
     out.accept(returnedMs);
+    out.accept(returnedNumber);
     kept.write(out);
   }
 
@@ -98,6 +102,7 @@ final class Recovery {
     state = State.values()[(int) ordinal];
     reportedNs = in.getAsLong();
     returnedMs = in.getAsLong();
+    returnedNumber = in.getAsLong();
     kept = KeptMessages.read(in);
   }
 }

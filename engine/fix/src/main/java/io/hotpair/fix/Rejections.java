@@ -49,7 +49,7 @@ final class Rejections {
   /** Rejects a valid application message, with a BusinessRejectReason. */
   void refuse(FixSession session, FIXMessage message, int reason, String text) {
     FIXMessage reject = begin(BusinessMessageReject, message);
-    reject.addField(RefMsgType).setString(message.getMsgType().toString());
+    output.quote(RefMsgType, message.getMsgType());
     reject.addField(BusinessRejectReason).setInt(reason);
     output.text(text);
     output.send(session);

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each character in these texts stands for one byte. A snapshot precedes every message. */
 class IdentifierBytesTest {
@@ -57,6 +59,20 @@ class IdentifierBytesTest {
         say('D', "11=1" + TERMS.replace("55=5", "55=É")).get(0), "|55=É|", "no symbol É:");
     assertContains(say('D', "115=Ñ|11=1|21=é" + TERMS).get(0), "|128=Ñ|", "tag 21 is é:");
     assertContains(say('D', "11=1" + TERMS.replace("38=5", "38=½")).get(0), "tag 38 is ½:");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, Uý", "7, UÄ"})
+  void shouldQuoteAUserDefinedMsgType(int version, String quoted) {
+    served = FixServiceDriver.ready(version);
+    session = served.logOn("ALICE", Kind.LOGON, 1);
+    served.take();
+    served.offer(
+        Kind.MESSAGE,
+        session.owner(),
+        session.connection(),
+        "35=UÄ|49=ALICE|56=HOTPAIR|34=2|52=x|");
+    assertContains(served.take().get(0), "35=j|", "|372=" + quoted + "|");
   }
 
   @Test

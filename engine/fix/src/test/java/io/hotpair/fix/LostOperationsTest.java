@@ -2,6 +2,8 @@ package io.hotpair.fix;
 
 import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.fix.FixOperation.Kind;
@@ -12,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -78,6 +81,29 @@ class LostOperationsTest {
     assertEquals(List.of(stale, stale, stale, stale, "150=0"), answers);
   }
 
+  /** Her clock was ahead, and is corrected during the outage. */
+  @Test
+  void shouldRejectAResentOrderByItsNumberIfItsTimeIsAfterTheLogon() {
+    String sent = served.time(30);
+    served = served.afterLosing(served);
+    alice = served.logOn("ALICE", Kind.LOGON, 3);
+    served.sleep(TimeUnit.SECONDS.toNanos(30));
+    String lost = "43=Y|122=" + sent + "|11=lost" + BID + "60=" + sent + "|";
+    assertEquals(List.of("150=8|103=8"), select(say('D', lost), 150, 103));
+
+    comeBack();
+    assertEquals(2, served.next(alice), "the reset reuses the number");
+    assertEquals(List.of("150=0"), select(say('D', "11=new" + BID + "60=x|"), 150));
+  }
+
+  @Test
+  void shouldAcceptOrdersOnceTooHighALogonNumberIsCorrected() {
+    served = served.afterLosing(served);
+    served.logOn("ALICE", Kind.LOGON, 9999);
+    alice = served.logOn("ALICE", Kind.LOGON, 2);
+    assertEquals(List.of("150=0"), select(say('D', "11=new" + BID + "60=x|"), 150));
+  }
+
   @Test
   void shouldAcceptAResendOfAnOrderFromAfterTheReturn() {
     served = served.afterLosing(served);
@@ -141,6 +167,37 @@ class LostOperationsTest {
     List<String> said = served.take();
     assertEquals(List.of("35=A", "35=2", "35=B|33=2", "35=1"), select(said, 35, 33));
     assertContains(said.get(2), "|148=HISTORY_LOST|", "You get no copy of an earlier report");
+  }
+
+  /** She lacks only a Heartbeat that has expired. Without the loss, a gap fill would replace it. */
+  @ParameterizedTest
+  @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+  void shouldNeedNoOperatorForExpiredSessionMessages(boolean isFilledWhileAway, boolean staysLive) {
+    say('D', "11=1" + OFFER.replace("38=1", "38=2") + (isFilledWhileAway ? "" : "59=3|"));
+    if (staysLive) {
+      say('D', "11=2" + OFFER.replace("44=10", "44=11"));
+    }
+    served.offer(Kind.HEARTBEAT_DUE, alice.owner(), alice.connection(), "");
+    long heartbeat = served.known(alice).lastOutput;
+    served.offer(Kind.CLOSED, alice.owner(), alice.connection(), "");
+    if (isFilledWhileAway) {
+      LogonAnswer bob = served.logOn("BOB", Kind.LOGON, 1);
+      served.say(bob, "BOB", 'D', 2, "11=1" + BID.replace("38=1", "38=2") + "60=x|");
+    }
+    served = served.afterLosing(served).restored();
+    alice = served.logOn("ALICE", Kind.LOGON, served.next(alice));
+
+    Deliveries deliveries = new Deliveries(new FixSender("HOTPAIR", "ALICE"), alice, notice -> {});
+    deliveries.onOutput(DeliveriesTest.Said.of(alice.connection(), "35=A|"));
+    deliveries.again(heartbeat, 0);
+    assertEquals(heartbeat - 1, deliveries.next());
+    deliveries.onGone(heartbeat, heartbeat);
+    assertNull(deliveries.gone());
+    assertTrue(deliveries.next() >= heartbeat);
+    assertFalse(alice.history().hasNoReportIn(heartbeat - 1, heartbeat));
+    assertEquals(
+        !isFilledWhileAway && !staysLive,
+        alice.history().hasNoReportIn(heartbeat, alice.connection() - 1));
   }
 
   @Test
