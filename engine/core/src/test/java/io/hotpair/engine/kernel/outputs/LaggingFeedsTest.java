@@ -458,6 +458,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
   @Override
   public void onOutput(OutputRecord output) {
     log.append(output);
+    log.flush();
   }
 
   @Override
