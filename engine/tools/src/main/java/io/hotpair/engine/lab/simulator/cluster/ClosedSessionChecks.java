@@ -1,5 +1,8 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
+import org.agrona.DirectBuffer;
+import io.hotpair.engine.lab.simulator.network.StreamType;
+import io.hotpair.transport.sbe.RelayedDecoder;
 import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.lab.simulator.base.Violation;
@@ -41,21 +44,27 @@ final class ClosedSessionChecks {
   }
 
   /**
-   * Returns whether the network must lose a client's frame. The protocol assumes that no duplicate
+   * Returns whether the network must lose a client's frame, or a standby's copy of it. The protocol assumes that no duplicate
    * of an opening outlives its entry in the table, which a tiny table would not ensure.
    */
   boolean isTooLate(Frame frame) {
-    if (!frame.is(SessionOpenDecoder.TEMPLATE_ID)
-        || sim.reached().times(Capacity.CLOSED_SESSIONS) == 0) {
+    if (sim.reached().times(Capacity.CLOSED_SESSIONS) == 0) {
       return false;
     }
-    SessionOpenDecoder open = new SessionOpenDecoder();
-    open.wrap(
-        frame.buffer(),
-        MessageHeaderDecoder.ENCODED_LENGTH,
-        SessionOpenDecoder.BLOCK_LENGTH,
-        SessionOpenDecoder.SCHEMA_VERSION);
-    return used.contains(open.sessionId());
+    if (frame.stream() == StreamType.CATCH_UP && frame.is(RelayedDecoder.TEMPLATE_ID)) {
+      UnsafeBuffer relayed = new UnsafeBuffer(0, 0);
+      new RelayedDecoder()
+          .wrapAndApplyHeader(frame.buffer(), 0, new MessageHeaderDecoder())
+          .wrapFrame(relayed);
+      return opensUsedSession(relayed);
+    }
+    return frame.stream() == StreamType.INGRESS && opensUsedSession(frame.buffer());
+  }
+
+  private boolean opensUsedSession(DirectBuffer message) {
+    MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(message, 0);
+    return header.templateId() == SessionOpenDecoder.TEMPLATE_ID
+        && used.contains(new SessionOpenDecoder().wrapAndApplyHeader(message, 0, header).sessionId());
   }
 
   /** Checks that a node's state has exactly the sessions that were closed last. */

@@ -178,6 +178,8 @@ public final class History {
           node
               + " applied operation "
               + clientSequence
+              + " of session "
+              + operation.sessionId()
               + " at "
               + sequence
               + " and at "

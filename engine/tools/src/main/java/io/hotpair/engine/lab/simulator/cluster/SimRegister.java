@@ -128,7 +128,7 @@ public final class SimRegister implements Register {
     points.awaitFsync();
     DiskBounds.onRegisterWrite(sim, next, former, metadata);
     sim.checks().onRegister(next);
-    SiteChecks.onView(sim, read(), metadata.siteState(), next, metadata.siteState());
+    SiteChecks.onView(sim, nodeIds, read(), metadata.siteState(), next, metadata.siteState());
     lastEntry = entry;
     entry = new Entry(next, former);
     points.pass();
@@ -172,7 +172,7 @@ public final class SimRegister implements Register {
       SiteChecks.onPromotion(sim, view, nextMetadata.siteState(), nextClusterId);
     }
     if (nextId == id) {
-      SiteChecks.onView(sim, read(), metadata.siteState(), view, nextMetadata.siteState());
+      SiteChecks.onView(sim, nodeIds, read(), metadata.siteState(), view, nextMetadata.siteState());
     }
     onMetadata.on(metadata, nextMetadata, view);
     entry = new Entry(view, former);

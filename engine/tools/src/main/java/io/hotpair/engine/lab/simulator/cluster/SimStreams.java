@@ -87,8 +87,8 @@ public final class SimStreams implements NodeStreams {
   }
 
   private boolean receive(Frame sent) {
-    if (sent.stream() == StreamType.INGRESS
-        && (!isReceivingClients || sim.closedSessions().isTooLate(sent))) {
+    if ((sent.stream() == StreamType.INGRESS && !isReceivingClients)
+        || sim.closedSessions().isTooLate(sent)) {
       return true;
     }
     Frame frame = sim.injector().arriving(node, sent);

@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
+import java.util.Set;
 import io.hotpair.engine.kernel.model.Site;
 import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.Sites;
@@ -37,7 +38,7 @@ final class SiteChecks {
   }
 
   /** Checks a view that follows another under the same ballot. */
-  static void onView(SimRun sim, View last, SiteState before, View next, SiteState after) {
+  static void onView(SimRun sim, Set<Integer> listed, View last, SiteState before, View next, SiteState after) {
     Sites sites = sim.parameters().sites();
     if (!sites.exist() || next.version() == 0 || (next.isForced() && !last.isForced())) {
       return;
@@ -51,7 +52,9 @@ final class SiteChecks {
       throw new Violation(
           "sites-change-on-command", next + " follows " + last + " without a switch");
     }
-    if (isChanged && active.membersIn(next) < Math.min(2, active.nodeCount())) {
+    // A node that the watchdog's settings leave out does not belong to the site.
+    long nodeCount = listed.stream().filter(active::has).count();
+    if (isChanged && active.membersIn(next) < Math.min(2, nodeCount)) {
       throw new Violation("sites-change-on-command", next + " activates a site that is not ready");
     }
     if (before.isUnderWay() && !after.isUnderWay()) {
