@@ -1,20 +1,20 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
-import org.agrona.DirectBuffer;
-import io.hotpair.engine.lab.simulator.network.StreamType;
-import io.hotpair.transport.sbe.RelayedDecoder;
 import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.network.Frame;
+import io.hotpair.engine.lab.simulator.network.StreamType;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.transport.sbe.MessageHeaderDecoder;
+import io.hotpair.transport.sbe.RelayedDecoder;
 import io.hotpair.transport.sbe.SessionOpenDecoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.agrona.DirectBuffer;
 import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -44,8 +44,9 @@ final class ClosedSessionChecks {
   }
 
   /**
-   * Returns whether the network must lose a client's frame, or a standby's copy of it. The protocol assumes that no duplicate
-   * of an opening outlives its entry in the table, which a tiny table would not ensure.
+   * Returns whether the network must lose a client's frame, or a standby's copy of it. The protocol
+   * assumes that no duplicate of an opening outlives its entry in the table, which a tiny table
+   * would not ensure.
    */
   boolean isTooLate(Frame frame) {
     if (sim.reached().times(Capacity.CLOSED_SESSIONS) == 0) {
@@ -64,7 +65,8 @@ final class ClosedSessionChecks {
   private boolean opensUsedSession(DirectBuffer message) {
     MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(message, 0);
     return header.templateId() == SessionOpenDecoder.TEMPLATE_ID
-        && used.contains(new SessionOpenDecoder().wrapAndApplyHeader(message, 0, header).sessionId());
+        && used.contains(
+            new SessionOpenDecoder().wrapAndApplyHeader(message, 0, header).sessionId());
   }
 
   /** Checks that a node's state has exactly the sessions that were closed last. */

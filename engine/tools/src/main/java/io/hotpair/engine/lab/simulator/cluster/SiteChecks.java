@@ -1,6 +1,5 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
-import java.util.Set;
 import io.hotpair.engine.kernel.model.Site;
 import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.Sites;
@@ -8,6 +7,7 @@ import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.frame.ClusterId;
+import java.util.Set;
 
 /** Checks that only a switch or a forced promotion changes the active site (X1, X2). */
 final class SiteChecks {
@@ -38,7 +38,8 @@ final class SiteChecks {
   }
 
   /** Checks a view that follows another under the same ballot. */
-  static void onView(SimRun sim, Set<Integer> listed, View last, SiteState before, View next, SiteState after) {
+  static void onView(
+      SimRun sim, Set<Integer> listed, View last, SiteState before, View next, SiteState after) {
     Sites sites = sim.parameters().sites();
     if (!sites.exist() || next.version() == 0 || (next.isForced() && !last.isForced())) {
       return;

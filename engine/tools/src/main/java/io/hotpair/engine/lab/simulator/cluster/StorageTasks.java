@@ -131,7 +131,9 @@ final class StorageTasks {
       // A requested snapshot waits for the apply thread's digest, and any other for a copy's end.
       // An unconfirmed replay stores nothing, but the journal does not grow meanwhile (S9).
       boolean isFree =
-          node.threads().isApplyingPromptly() && !node.pipeline().isReplayUnconfirmed() && !files.snapshots().transfers().isCopyingOutputs();
+          node.threads().isApplyingPromptly()
+              && !node.pipeline().isReplayUnconfirmed()
+              && !files.snapshots().transfers().isCopyingOutputs();
       bounds.afterSnapshotTurn(wasIdle && isFree, files.journal().appendedBytes(), proofs);
     }
   }

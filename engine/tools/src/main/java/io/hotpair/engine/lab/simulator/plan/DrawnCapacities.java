@@ -110,7 +110,8 @@ public final class DrawnCapacities {
       case READS_PER_SEEK -> range(1, 4);
       case SEARCH_READS_PER_TURN -> range(8, 16);
       case COMPARED_OUTPUTS -> powersOfTwo(1, 16);
-      case LINK_FRAMES_PER_POLL -> range(1, 4);
+      // Each node of the source sends every output, and the link must outpace the clients.
+      case LINK_FRAMES_PER_POLL -> range(4, 8);
       case LINK_BURST -> range(1, 4);
       case LINK_HOLD_STEPS -> range(1, 4);
       case LINK_SEARCH_NS -> range(MS, 50 * MS);

@@ -175,9 +175,10 @@ public final class RunParameters {
     deployment = isScripted || isFocused ? Deployment.USUAL : owners;
     Sizes drawnSizes = Sizes.draw(isScripted, isLinked, random.split());
     sizes = stress == null ? drawnSizes : Sizes.USUAL;
-    storage =
+    StorageParameters drawnStorage =
         StorageParameters.draw(
             has(Fault.SHORT_RETENTION), sizes.configuration().digestInterval(), random.split());
+    storage = isScripted ? drawnStorage.fetchableWith(sizes.capacities()) : drawnStorage;
     secondAnswerNs = random.happens(0.8) ? random.scaled(MS, 15 * MS) : 0;
 
     if (isWireMixed) {

@@ -4,6 +4,7 @@ import io.hotpair.engine.config.RetentionPolicy;
 import io.hotpair.engine.internal.launch.SnapshotSettings;
 import io.hotpair.engine.internal.snapshot.SnapshotSchedule;
 import io.hotpair.engine.internal.storage.OutputLimits;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
 
 /**
@@ -21,6 +22,7 @@ public record StorageParameters(
     double threadShare) {
   private static final long NO_LIMIT = 1L << 50;
   private static final int FULL_CORE = 100;
+  private static final int MAX_TRANSFER_TURNS = 24;
 
   /** Draws the same random numbers whatever the faults, so that a failed run can be minimized. */
   static StorageParameters draw(boolean isRetentionShort, long digestInterval, SimRandom random) {
@@ -51,6 +53,19 @@ public record StorageParameters(
         random.scaled(100, 4_000),
         (int) sometimes(true, 8, random.happens(0.1) ? 600_000 : 40_000, 0, random),
         random.between(0.05, 0.4));
+  }
+
+  /**
+   * Returns these settings with snapshots that a replica can fetch under load. The primary holds
+   * only so many records for it, and a slower transfer would start over for ever.
+   */
+  StorageParameters fetchableWith(DrawnCapacities capacities) {
+    long perCycle =
+        capacities.of(Capacity.SNAPSHOT_CHUNK_BYTES)
+            * capacities.of(Capacity.SNAPSHOT_CHUNKS_PER_CYCLE);
+    long perTurn = Math.min(perCycle, capacities.of(Capacity.SNAPSHOT_WINDOW_BYTES));
+    int fetchable = (int) Math.min(padding, MAX_TRANSFER_TURNS * perTurn);
+    return new StorageParameters(snapshots, outputs, segmentBytes, fetchable, threadShare);
   }
 
   /** Returns whether a limit of the output log is one that a run can reach. */
