@@ -1,5 +1,6 @@
 package io.hotpair.journal.segment;
 
+import io.hotpair.journal.JournalException;
 import io.hotpair.journal.disk.FreeSpace;
 import io.hotpair.journal.disk.HeldFile;
 import io.hotpair.journal.disk.MemoryAdvice;
@@ -83,20 +84,34 @@ public final class SegmentAppender implements AutoCloseable {
         throw new NoSuchFileException(dataPath.toString());
       }
       return new SegmentAppender(space, blockBytes, dataPath, file, queue, appender);
-    } catch (IOException | RuntimeException | Error e) {
+    } catch (IOException | JournalException | Error e) {
       CloseHelper.quietCloseAll(queue, file);
       throw e;
+    } catch (RuntimeException e) {
+      CloseHelper.quietCloseAll(queue, file);
+      throw asIoException(segment, e);
     }
   }
 
   /**
    * Creates a segment's files, so that they can be fsynced before the segment gets its final name.
    */
-  static void initialise(Path segment, int blockBytes) {
+  static void initialise(Path segment, int blockBytes) throws IOException {
     try (ChronicleQueue queue = SegmentQueues.writable(segment, blockBytes);
         ExcerptAppender appender = appender(queue)) {
       writeMetadata(appender);
+    } catch (RuntimeException e) {
+      throw asIoException(segment, e);
     }
+  }
+
+  /** Chronicle reports I/O errors in unchecked exceptions, whose messages may omit the cause. */
+  private static IOException asIoException(Path segment, RuntimeException failure) {
+    Throwable cause = failure;
+    while (cause.getCause() != null) {
+      cause = cause.getCause();
+    }
+    return new IOException("cannot open " + segment + ": " + cause, failure);
   }
 
   private static ExcerptAppender appender(ChronicleQueue queue) {

@@ -27,7 +27,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
-import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
@@ -40,9 +39,6 @@ public final class WritableSegments implements AutoCloseable {
 
   /** The header, the mark, and Chronicle's data and metadata. */
   private static final int FILES = 4;
-
-  private static final Pattern MISSING =
-      Pattern.compile("No such file|has 0 data files|is missing");
 
   private final SegmentStore store;
   private final int blockBytes;
@@ -354,19 +350,21 @@ public final class WritableSegments implements AutoCloseable {
         return made;
       } catch (IOException | RuntimeException e) {
         CloseHelper.quietClose(made);
-        if (attempt == MAX_ATTEMPTS || !isDeletion(e)) {
+        if (attempt == MAX_ATTEMPTS || !mayBeDeletion(e)) {
           throw e;
         }
       }
     }
   }
 
-  private static boolean isDeletion(Throwable failure) {
+  /** Chronicle reports a file that vanishes in many ways, for example as a read-only queue. */
+  private static boolean mayBeDeletion(Throwable failure) {
     return failure != null
         && (failure instanceof NoSuchFileException
             || failure instanceof FileNotFoundException
-            || MISSING.matcher(String.valueOf(failure.getMessage())).find()
-            || isDeletion(failure.getCause()));
+            || failure instanceof RuntimeException
+            || String.valueOf(failure.getMessage()).contains("No such file")
+            || mayBeDeletion(failure.getCause()));
   }
 
   /** Returns the segments' open files. Thread-safe. */
