@@ -57,7 +57,7 @@ final class TestWatchdog implements AutoCloseable {
     return process.call(running::view);
   }
 
-  /** Promotes a node by force. Returns false if the watchdog has not heard from that node yet. */
+  /** Promotes a node by force. Returns false if the watchdog has no heartbeat of that node yet. */
   boolean force(int nodeId) {
     try {
       running.force(nodeId).join();

@@ -49,7 +49,7 @@ public final class ReplicatedState implements ServiceContext {
   /** Null only between two instances, or if the factory has failed there. */
   private ReplicatedService service;
 
-  /** The service version that this instance has been told. */
+  /** The service version under which this instance runs. */
   private int instanceVersion;
 
   private boolean hasDeclaredOutputs;
