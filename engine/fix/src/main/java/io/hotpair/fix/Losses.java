@@ -24,8 +24,12 @@ final class Losses {
   /** Bounds the News for a session that has been away during many losses. */
   static final int MAX_LOSSES = 16;
 
-  /** A loss, with the range of the ExecIDs that the lost history can have used. */
-  private record Loss(long timestampNs, long firstExecId, long lastExecId) {}
+  /**
+   * A loss, with the range of the ExecIDs that the lost history can have used.
+   *
+   * @param previousNs the timestamp of this history's loss before it, or 0
+   */
+  private record Loss(long previousNs, long timestampNs, long firstExecId, long lastExecId) {}
 
   private final ArrayDeque<Loss> losses = new ArrayDeque<>();
   private final FixOutput output;
@@ -36,7 +40,8 @@ final class Losses {
 
   void add(long timestampNs, long firstExecId, long lastExecId) {
     // Sessions tell the losses apart by their time, which stands still while a clock is behind.
-    losses.add(new Loss(Math.max(timestampNs, latestNs() + 1), firstExecId, lastExecId));
+    losses.add(
+        new Loss(latestNs(), Math.max(timestampNs, latestNs() + 1), firstExecId, lastExecId));
     if (losses.size() > MAX_LOSSES) {
       losses.remove();
     }
@@ -61,15 +66,16 @@ final class Losses {
       if (loss.timestampNs > session.recovery.reportedNs) {
         FIXMessage news = output.begin(News);
         news.addField(Headline).setString(HEADLINE);
-        news.addField(NoLinesOfText).setInt(lacksCopies ? 2 : 1);
+        news.addField(NoLinesOfText).setInt(lacksCopies ? 3 : 2);
         output.text(
             "Any report with an ExecID from "
                 + loss.firstExecId
                 + " to "
                 + loss.lastExecId
                 + " is void, because the venue may have lost operations before "
-                + Instant.ofEpochMilli(TimeUnit.NANOSECONDS.toMillis(loss.timestampNs))
+                + time(loss.timestampNs)
                 + ". No order from before then is live. Reconcile your orders.");
+        output.text(withdrawal(loss));
         if (lacksCopies) {
           output.text("Your copies start with this Logon. You get no copy of an earlier report.");
         }
@@ -77,6 +83,22 @@ final class Losses {
       }
     }
     session.recovery.reportedNs = latestNs();
+  }
+
+  /**
+   * The lost history may have sent a News too, and have voided reports that this history keeps, as
+   * when a newer backup replaces an older one.
+   */
+  private static String withdrawal(Loss loss) {
+    return "This withdraws any earlier "
+        + HEADLINE
+        + " News"
+        + (loss.previousNs == 0 ? "" : " that names a time after " + time(loss.previousNs))
+        + ". Reports that only such a News declared void count again.";
+  }
+
+  private static Instant time(long timestampNs) {
+    return Instant.ofEpochMilli(TimeUnit.NANOSECONDS.toMillis(timestampNs));
   }
 
   /**
@@ -107,6 +129,7 @@ final class Losses {
   void write(LongConsumer out) {
     out.accept(losses.size());
     for (Loss loss : losses) {
+      out.accept(loss.previousNs);
       out.accept(loss.timestampNs);
       out.accept(loss.firstExecId);
       out.accept(loss.lastExecId);
@@ -115,7 +138,7 @@ final class Losses {
 
   void read(LongSupplier in) {
     for (long count = in.getAsLong(); count > 0; count--) {
-      add(in.getAsLong(), in.getAsLong(), in.getAsLong());
+      losses.add(new Loss(in.getAsLong(), in.getAsLong(), in.getAsLong(), in.getAsLong()));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.hotpair.fix;
 
+import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -18,7 +19,9 @@ final class Recovery {
   /** Many FIX engines store a MsgSeqNum in 32 bits, so jumps leave them half of that range. */
   private static final long LAST_JUMP_FROM = 1 << 30;
 
-  /** A snapshot stores the ordinal. */
+  /** A snapshot stores a state's position in this list. */
+  private static final List<State> STORED = List.of(State.AGREED, State.AWAY, State.PROPOSED);
+
   enum State {
     /** No history was lost, or the counterparty has confirmed a report since. */
     AGREED,
@@ -85,7 +88,7 @@ final class Recovery {
   }
 
   void write(LongConsumer out) {
-    out.accept(state.ordinal());
+    out.accept(STORED.indexOf(state));
     out.accept(proposals);
     out.accept(reportedNs);
     out.accept(returnedMs);
@@ -94,12 +97,12 @@ final class Recovery {
   }
 
   void read(LongSupplier in) {
-    long ordinal = in.getAsLong();
+    long stored = in.getAsLong();
     proposals = in.getAsLong();
     FixSnapshot.check(
-        ordinal >= 0 && ordinal < State.values().length && proposals >= 0,
+        stored >= 0 && stored < STORED.size() && proposals >= 0,
         "a session's recovery has no state");
-    state = State.values()[(int) ordinal];
+    state = STORED.get((int) stored);
     reportedNs = in.getAsLong();
     returnedMs = in.getAsLong();
     returnedNumber = in.getAsLong();

@@ -165,7 +165,7 @@ class LostOperationsTest {
     assertEquals(List.of("35=A"), select(served.take(), 35));
     served.logOn("AUDIT", Kind.DROP_COPY_LOGON, 4);
     List<String> said = served.take();
-    assertEquals(List.of("35=A", "35=2", "35=B|33=2", "35=1"), select(said, 35, 33));
+    assertEquals(List.of("35=A", "35=2", "35=B|33=3", "35=1"), select(said, 35, 33));
     assertContains(said.get(2), "|148=HISTORY_LOST|", "You get no copy of an earlier report");
   }
 
@@ -198,6 +198,27 @@ class LostOperationsTest {
     assertEquals(
         !isFilledWhileAway && !staysLive,
         alice.history().hasNoReportIn(heartbeat, alice.connection() - 1));
+  }
+
+  @Test
+  void shouldWithdrawOnlyTheNewsOfALostHistory() {
+    FixServiceDriver older = served.restored();
+    assertEquals(List.of("17=1"), select(say('D', "11=1" + OFFER), 17));
+    FixServiceDriver newer = served.restored();
+
+    served = older.afterLosing(served);
+    assertContains(news(), "ExecID from 1 to");
+    served = newer.afterLosing(served);
+    String second = news();
+    assertContains(second, "ExecID from 2 to", "withdraws any earlier HISTORY_LOST News. ");
+
+    served = served.afterLosing(served);
+    String named = second.replaceAll(".* operations before (\\S+)\\. .*", "$1");
+    assertContains(news(), "News that names a time after " + named + ". ");
+  }
+
+  private String news() {
+    return comeBack().stream().filter(text -> text.contains(" 35=B|")).findFirst().orElseThrow();
   }
 
   @Test

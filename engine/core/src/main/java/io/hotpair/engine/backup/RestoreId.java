@@ -99,7 +99,7 @@ record RestoreId(int nonce, int ballot, int points, List<Integer> lineages) {
 
   /** Returns an epoch above those of the backup, and below those of the restored cluster. */
   long spareEpoch() {
-    return Ballot.base((long) ballot << Integer.SIZE);
+    return Ballot.spareEpoch(registerId());
   }
 
   @Override

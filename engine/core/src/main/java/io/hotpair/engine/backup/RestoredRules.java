@@ -16,9 +16,15 @@ import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Raises a restored journal from Hotpair's rules version 6 to 7. Under version 6, the names'
- * generations would fall back with the sequences (R5). The cluster itself would upgrade only when
- * all nodes have joined, and clients can open names before that. Earlier versions have no names.
+ * Prepares the upgrade of a restored journal with old rules. The cluster itself would upgrade only
+ * when all nodes have joined, and it serves before that.
+ *
+ * <p>Before rules version 11, the service would not learn of the loss (H1). Such a journal ends
+ * with a spare epoch, after which the first primary upgrades at once, as in a new cluster. Only
+ * that primary knows the service's newest version.
+ *
+ * <p>Under version 6, the names' generations would also fall back with the sequences (R5), so the
+ * spare epoch raises that version to 7. Earlier versions have no names.
  */
 final class RestoredRules {
   private static final int RECORD_CAPACITY = 256;
@@ -42,7 +48,7 @@ final class RestoredRules {
    * @param epoch an epoch that neither the original nor the restored cluster uses for records.
    */
   void upgrade(Journal journal, long epoch, long timestampNs) {
-    if (rules.hotpair() != RulesFeature.SESSIONS_HAVE_NAMES.since()) {
+    if (RulesFeature.LOSSES_ARE_REPORTED.isIn(rules)) {
       return;
     }
     new EpochStartEncoder()
@@ -50,6 +56,9 @@ final class RestoredRules {
         .version(epoch)
         .previousEpoch(journal.epochs().lastEpoch());
     append(journal, RecordKind.EPOCH_START, EpochStartEncoder.BLOCK_LENGTH, epoch, timestampNs);
+    if (rules.hotpair() != RulesFeature.SESSIONS_HAVE_NAMES.since()) {
+      return;
+    }
     new RulesEncoder()
         .wrap(buffer, RecordLayout.PAYLOAD_OFFSET)
         .hotpair(RulesFeature.GENERATIONS_FOLLOW_TIME.since())

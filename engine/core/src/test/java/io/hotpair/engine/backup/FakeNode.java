@@ -70,7 +70,7 @@ final class FakeNode implements AnswerOutput, AutoCloseable {
   private BatchWriter batch;
 
   /** Adds up its operations, and publishes each sum. */
-  static final class Sum extends LongStateService {
+  static class Sum extends LongStateService {
     private Outputs out;
 
     @Override

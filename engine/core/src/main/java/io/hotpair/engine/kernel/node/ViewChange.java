@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node;
 
+import io.hotpair.engine.kernel.model.Ballot;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.membership.Durability;
@@ -15,6 +16,7 @@ import io.hotpair.engine.kernel.state.LossField;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.Journal;
+import io.hotpair.journal.record.EpochTable;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
@@ -199,16 +201,36 @@ final class ViewChange {
     if (!protocol.isEpochStartDue() || !pipeline.isReplayed()) {
       return;
     }
+    if (isNewCluster()) {
+      pipeline.journalAll(); // a replayed RULES record may still wait in the ring
+    }
     View view = protocol.view();
     long previous = journal.epochs().lastEpoch();
     long loss = lossBetween(previous, view.epoch());
     if (pipeline.publisher().epochStart(view, previous, loss, nodeId, protocol.incarnation())) {
       protocol.onEpochStarted();
-      boolean isNewCluster = journal.lastSequence() == journal.epochs().size(); // only EpochStarts
-      if (isNewCluster) {
+      if (isNewCluster()) {
         pipeline.rules().begin(view, lossUpTo(view.epoch()));
       }
     }
+  }
+
+  /**
+   * Returns whether the journal has only EpochStart records since its beginning, or since the spare
+   * epoch that ends a restored journal with old rules.
+   */
+  private boolean isNewCluster() {
+    EpochTable epochs = journal.epochs();
+    long end = epochs.lastSequence();
+    for (int i = epochs.size() - 1; i >= 0; i--, end--) {
+      if (Ballot.isSpareEpoch(epochs.epochAt(i))) {
+        return true;
+      }
+      if (epochs.firstSequenceAt(i) != end) {
+        return false;
+      }
+    }
+    return end == 0;
   }
 
   /**

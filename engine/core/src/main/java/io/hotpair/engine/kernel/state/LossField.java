@@ -10,7 +10,8 @@ import org.agrona.MutableDirectBuffer;
 /**
  * The loss epoch in an EPOCH_START record, which tells the service that history may be lost (H1).
  * Every epoch begins with that record, so no operation can come before the call. If the whole
- * history is lost, the RULES record that follows states the loss epoch instead.
+ * history is lost, or was restored with old rules, the RULES record that follows states the loss
+ * epoch instead.
  */
 public final class LossField {
   /** The value of an epoch that begins with all committed records. */

@@ -65,10 +65,10 @@ public final class RulesVersionTracker {
 
   /**
    * Publishes the initial rules version of a new cluster, directly after its first EpochStart
-   * record.
+   * record. A cluster that was restored with old rules counts as new.
    *
-   * @param lossEpoch the epoch before which a whole history may be lost, or {@link LossField#NONE}.
-   *     The EpochStart record cannot report that loss, because no rules are in force yet (H1).
+   * @param lossEpoch the epoch before which history may be lost, or {@link LossField#NONE}. The
+   *     EpochStart record cannot report that loss, because its rules do not allow that yet (H1).
    */
   public void begin(View view, long lossEpoch) {
     RuleVersions first = upgrade.highest(view, journaled, ALL);
