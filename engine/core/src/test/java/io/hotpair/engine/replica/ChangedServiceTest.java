@@ -143,6 +143,17 @@ class ChangedServiceTest {
   }
 
   @Test
+  void shouldStoreTheLastDigestAgainIfItIsDeletedOnAQuietNode() throws IOException {
+    startCluster(1, UnaryOperator.identity());
+    awaitStoredDigest(0);
+    Files.delete(pair.journal(0).resolve("DIGESTS"));
+
+    restart(0, CHANGED);
+
+    awaitMismatch(0);
+  }
+
+  @Test
   void shouldPassABuildWithANewServiceVersion() {
     startCluster(1, UnaryOperator.identity());
     long[] versioned = {100, 1};

@@ -14,6 +14,7 @@ import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.writer.ChronicleJournal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -55,6 +56,7 @@ public final class SnapshotStore {
   private final Path directory;
   private volatile Newest newest = Newest.NONE;
   private volatile Baseline baseline = Baseline.NONE;
+  private Runnable onNewest = () -> {};
 
   /**
    * A snapshot file, with the last record as parsed from its name. The content has not been read.
@@ -185,14 +187,31 @@ public final class SnapshotStore {
 
   /** Renames a complete, fsynced file to its final snapshot name. */
   void add(Path file, long sequence, long epoch) throws IOException {
-    disk.rename(file, path(sequence, epoch));
-    look();
+    Path target = path(sequence, epoch);
+    disk.rename(file, target);
+    if (!disk.exists(target)) { // deleted during the directory's fsync
+      throw new NoSuchFileException(target.toString());
+    }
+    onChanged(sequence);
+  }
+
+  /** Sets what runs under this store's lock when the newest snapshot is another. Thread-safe. */
+  public synchronized void onNewest(Runnable listener) {
+    onNewest = listener;
+  }
+
+  /** Ignores older files, because the newest may lack its name until it is written again. */
+  private synchronized void onChanged(long sequence) {
+    if (sequence >= newest.sequence()) {
+      look();
+      onNewest.run();
+    }
   }
 
   synchronized void moveTo(Path otherDirectory, Entry entry) throws IOException {
     disk.rename(
         entry.path(), otherDirectory.resolve(path(entry.sequence(), entry.epoch()).getFileName()));
-    look();
+    onChanged(entry.sequence());
   }
 
   /**
@@ -406,7 +425,7 @@ public final class SnapshotStore {
     } catch (IOException e) {
       throw new SnapshotException("cannot delete snapshot " + entry.path() + ": " + e, e);
     }
-    look();
+    onChanged(entry.sequence());
   }
 
   void deleteQuietly(Path file) {

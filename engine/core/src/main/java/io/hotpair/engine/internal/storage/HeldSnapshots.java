@@ -9,50 +9,61 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Stream;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.agrona.CloseHelper;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** Keeps the newest snapshot open, and writes it again if it is deleted. Not thread-safe. */
+/**
+ * Keeps the newest snapshot open, and writes it again if it is deleted. The thread that stores a
+ * snapshot also opens it, because the node may prune before the next check. Not thread-safe.
+ */
+@NullMarked
 final class HeldSnapshots implements AutoCloseable {
   /** A restart deletes such files. */
   private static final String DRAFT_PREFIX = DurableFiles.ASIDE_PREFIX + "rewritten-";
 
   private final SnapshotStore store;
   private final File directory;
-  private SnapshotStore.Newest followed;
-  private Volume volume;
+  private final @Nullable HeldFile baseline;
 
-  /** The snapshot, and the baseline if the node has one. */
-  private final List<HeldFile> files = new ArrayList<>();
+  /** Closing a deleted file can be slow, and a copy may still read it, so the next check does. */
+  private final Queue<HeldFile> replaced = new ConcurrentLinkedQueue<>();
+
+  /** Changes only under the store's lock. */
+  private volatile @Nullable HeldFile newest;
+
+  private @Nullable Volume volume;
 
   HeldSnapshots(SnapshotStore store) {
     this.store = store;
     directory = store.directory().toFile();
+    baseline = hold(store.directory().resolve(BaselineFile.FILE_NAME));
+    store.onNewest(this::follow);
+    follow();
   }
 
   /** Writes deleted files again, and returns whether there were any. */
   boolean rewriteDeleted() throws IOException {
+    closeReplaced();
     volume = volume == null ? Volume.of(store.directory()) : volume;
     boolean isAnyDeleted = HeldFile.isDeleted(directory);
     if (isAnyDeleted) {
       volume.createDirectories(store.directory());
     }
-    if (!store.newest().equals(followed)) {
-      follow();
-    }
-    for (int i = 0; i < files.size(); i++) {
-      isAnyDeleted |= files.get(i).isDeleted() && rewrite(files.get(i));
-    }
-    return isAnyDeleted;
+    isAnyDeleted |= rewriteIfDeleted(newest);
+    return rewriteIfDeleted(baseline) || isAnyDeleted;
   }
 
-  private boolean rewrite(HeldFile file) throws IOException {
+  private boolean rewriteIfDeleted(@Nullable HeldFile file) throws IOException {
+    if (file == null || !file.isDeleted()) {
+      return false;
+    }
     Path draft = store.directory().resolve(DRAFT_PREFIX + file.path().getFileName());
     file.copyTo(draft, Long.MAX_VALUE);
     synchronized (store) { // the store moves and deletes snapshots under this lock
-      if (!store.newest().equals(followed)) {
+      if (file != newest && file != baseline) {
         Files.delete(draft); // the node itself has removed or replaced the snapshot
         return false;
       }
@@ -63,25 +74,31 @@ final class HeldSnapshots implements AutoCloseable {
   }
 
   private void follow() {
-    followed = store.newest();
-    close();
-    Stream.concat(
-            store.list().stream().limit(1).map(SnapshotStore.Entry::path),
-            Stream.of(store.directory().resolve(BaselineFile.FILE_NAME)))
-        .forEach(this::hold);
+    HeldFile former = newest;
+    newest = store.list().stream().findFirst().map(entry -> hold(entry.path())).orElse(null);
+    if (former != null) {
+      replaced.add(former);
+    }
   }
 
-  private void hold(Path path) {
+  private static @Nullable HeldFile hold(Path path) {
     try {
-      files.add(new HeldFile(path));
+      return new HeldFile(path);
     } catch (IOException e) {
-      // There is no baseline, or the snapshot was just replaced.
+      return null; // most nodes have no baseline
+    }
+  }
+
+  private void closeReplaced() {
+    while (!replaced.isEmpty()) {
+      replaced.remove().close();
     }
   }
 
   @Override
   public void close() {
-    CloseHelper.quietCloseAll(files);
-    files.clear();
+    store.onNewest(() -> {});
+    closeReplaced();
+    CloseHelper.quietCloseAll(newest, baseline);
   }
 }

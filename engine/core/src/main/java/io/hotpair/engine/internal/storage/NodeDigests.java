@@ -89,7 +89,7 @@ public final class NodeDigests {
 
   private void store(Node node) {
     StoredDigest sample = node.digestSample().get(journal.skips());
-    if (sample != null && sample.sequence() > storedSequence) {
+    if (sample != null && (sample.sequence() > storedSequence || isFileDeleted())) {
       try {
         file.append(sample);
         storedSequence = sample.sequence();
@@ -97,6 +97,11 @@ public final class NodeDigests {
         // The next call tries again. The journal reports a full or failed disk.
       }
     }
+  }
+
+  /** A quiet node would otherwise store no digest again, not even at its shutdown. */
+  private boolean isFileDeleted() {
+    return !port.disk().exists(plan.directory().resolve(DigestFile.NAME));
   }
 
   /** Returns the last record whose digest this launch has stored, or 0. */
