@@ -6,14 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.client.AsyncClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.internal.snapshot.LocalDisk;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.storage.DigestFile;
+import io.hotpair.engine.internal.storage.MismatchFile;
 import io.hotpair.engine.internal.storage.RepairNeededException;
 import io.hotpair.journal.directory.JournalReader;
 import io.hotpair.journal.record.OutputRecord;
@@ -222,6 +225,36 @@ class ChangedServiceTest {
     Files.delete(pair.journal(standby).resolve("REPAIRED-BUILDS"));
     await("the notice's end", () -> !hasRepairNotice(standby));
     assertEquals(200, add());
+  }
+
+  @Test
+  void shouldGiveAPeerTheSnapshotBeforeAcceptedResults() throws IOException {
+    startCluster(2, UnaryOperator.identity());
+    int primary = pair.primary();
+    int standby = 1 - primary;
+    SnapshotStore snapshots = new SnapshotStore(pair.journal(primary));
+    Files.createFile(snapshots.directory().resolve("REQUEST"));
+    await("a snapshot", () -> !snapshots.list().isEmpty());
+    assertEquals(200, add());
+    pair.stop(standby);
+    assertEquals(300, add());
+    restart(primary, CHANGED);
+    awaitMismatch(primary);
+    MismatchFile mismatch = new MismatchFile(LocalDisk.INSTANCE, pair.journal(primary));
+    mismatch.accept(mismatch.read().orElseThrow(), "a test");
+    pair.start(primary);
+    assertEquals(700, add()); // the first operation is in the snapshot, and keeps its result
+    pair.start(standby);
+    await("the standby's stop", () -> pair.failure(standby) != null);
+    assertInstanceOf(RepairNeededException.class, pair.failure(standby));
+
+    restart(standby, CHANGED);
+
+    await("the standby's fate", () -> pair.failure(standby) != null || pair.isWhole());
+    assertNull(pair.failure(standby));
+    pair.stop(primary);
+    await("a failover", () -> pair.primary() == standby || pair.failure(standby) != null);
+    assertEquals(900, add());
   }
 
   @Test

@@ -35,13 +35,13 @@ public final class BaselineFile {
   /**
    * Updates and returns the baseline of a starting node.
    *
-   * @param base the snapshot from which the node starts, or null
+   * @param base the snapshot from which the node starts, if the journal may not lead to it, or null
    */
   static Baseline update(SnapshotStore store, SnapshotFile base) {
     Baseline stored = read(store);
     // An operator who deletes the snapshots wants the state that the journal leads to.
     Baseline next = store.newest().sequence() < stored.sequence() ? Baseline.NONE : stored;
-    if (base != null && base.mayHideSkips() && base.sequence() >= next.sequence()) {
+    if (base != null && base.sequence() >= next.sequence()) {
       next = new Baseline(base.sequence(), base.header().digest());
     }
     if (!next.equals(stored)) {

@@ -168,10 +168,18 @@ public final class SnapshotStore {
 
   /** Updates the baseline. {@code base} is the snapshot from which the node starts, or null. */
   public void onStart(SnapshotFile base) {
+    baseline = BaselineFile.update(this, base != null && base.mayHideSkips() ? base : null);
+  }
+
+  /**
+   * Makes the snapshot from which the node starts its baseline. That snapshot keeps the results of
+   * an earlier build, so a peer that replays its records would diverge (S9).
+   */
+  public void onReplayAccepted(SnapshotFile base) {
     baseline = BaselineFile.update(this, base);
   }
 
-  /** Returns the baseline as of {@link #onStart}. Thread-safe. */
+  /** Returns the baseline, which changes only during a launch. Thread-safe. */
   Baseline baseline() {
     return baseline;
   }

@@ -38,9 +38,13 @@ public final class NodeDigests {
     nextNs = port.clock().nanoTime();
   }
 
-  /** Call this after the node has restored its snapshot, and before its threads start. */
-  void start(Node node) {
-    mismatches.onLaunch(file);
+  /**
+   * Call this after the node has restored its snapshot, and before its threads start.
+   *
+   * @param onAccepted runs if an operator has accepted other results, and again after a crash.
+   */
+  void start(Node node, Runnable onAccepted) {
+    mismatches.onLaunch(file, onAccepted);
     List<StoredDigest> stored = List.of();
     try {
       stored = file.entries();

@@ -155,7 +155,7 @@ public final class NodeStorage implements AutoCloseable {
       node.startFrom(base);
       plan.log().event("restored", "sequence", base.sequence(), "snapshot", base.path().toString());
     }
-    digests.start(node);
+    digests.start(node, () -> snapshots.store.onReplayAccepted(base));
   }
 
   @Override

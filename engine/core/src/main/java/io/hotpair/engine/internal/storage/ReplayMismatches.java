@@ -114,12 +114,13 @@ final class ReplayMismatches {
   }
 
   /** Carries out an operator's acceptance, and recalls a repair. The directory must be locked. */
-  void onLaunch(DigestFile digests) {
+  void onLaunch(DigestFile digests, Runnable onAccepted) {
     log.notices().clear(STOP_NOTICE); // an earlier launch may have used the same log
     log.notices().clear(REPAIR_NOTICE);
     try {
       Mismatch mismatch = ofThisBuild().orElse(null);
       if (mismatch != null && mismatch.acceptedWhy() != null) {
+        onAccepted.run();
         digests.removeFrom(mismatch.sequence());
         log.event(
             "replayAccepted",

@@ -1,9 +1,9 @@
 package io.hotpair.engine.kernel.state;
 
 /**
- * The newest snapshot from before rules version 7 that a node has started from. Earlier releases
- * stored a skip only as a snapshot, which looks like any other. The journal alone may therefore not
- * lead to the baseline's state (R4).
+ * The newest snapshot that a node has started from, and to whose state the journal alone may not
+ * lead. Before rules version 7, a skip was stored only as a snapshot, which looks like any other
+ * (R4). A snapshot also keeps the earlier results when an operator accepts a changed service (S9).
  *
  * @param sequence the snapshot's last record, or 0 if there is no baseline
  */
@@ -17,7 +17,8 @@ public record Baseline(long sequence, long digest) {
             + sequence
             + " or later, and its journal does not lead to that state: "
             + finding
-            + ". An earlier release may have stored a skip only in that snapshot",
+            + ". An earlier release may have stored a skip only in that snapshot, or the service"
+            + " has changed since",
         cause);
   }
 }
