@@ -212,6 +212,20 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
   }
 
   @Test
+  void shouldScanForAnOutputOnlyIfThatIsCheaperThanSteppingBack() {
+    List<Capacity> reached = new ArrayList<>();
+    log =
+        new OutputLog(
+            journal, 0, Assertions::fail, new Capacities(Capacity::production, reached::add));
+    log.start(COUNT);
+
+    follow(OWNER, 40, 5);
+    assertFalse(reached.contains(Capacity.READS_PER_SEEK));
+    follow(STREAM, 4_920, 5);
+    assertTrue(reached.contains(Capacity.READS_PER_SEEK));
+  }
+
+  @Test
   void shouldSelectTheFewOutputsOfAnOwner() {
     Feed feed = follow(OWNER, 40, 5);
     assertSent(41, 50);
@@ -265,7 +279,8 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
   @ValueSource(longs = {200, 254, 400})
   void shouldContinueWithoutASearchFromTheEndWhenASubscriberAsksAgain(long received) {
     AtomicInteger searches = new AtomicInteger();
-    log = new OutputLog(onEachCursor(searches::incrementAndGet), 0, Assertions::fail);
+    Capacities capacities = Capacities.PRODUCTION.with(Capacity.LAGGING_SKIPPED, 200);
+    log = new OutputLog(onEachCursor(searches::incrementAndGet), 0, Assertions::fail, capacities);
     log.start(COUNT);
     OutputSender sender = newSender();
     sender.onFollow(request(1, 0));

@@ -65,6 +65,8 @@ class StreamPacksTest {
     OutputRecord stored = new OutputRecord();
     assertTrue(stored.tryWrap(slab.buffer(), slab.offset(record), slab.length(record)));
     assertEquals(1025, stored.length());
+    assertEquals(3, slab.lastEpoch(record));
+    assertEquals(PackSlab.NONE, slab.next(record), "the next pack is still open");
     assertEquals(List.of(3L), numbersIn(packs.find(3, record)));
     assertEquals(List.of(1L), numbersIn(packs.find(1, record)));
   }

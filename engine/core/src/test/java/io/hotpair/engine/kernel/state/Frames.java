@@ -6,7 +6,7 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Snapshots of a replicated state, in memory. */
-final class Frames {
+public final class Frames {
   private Frames() {}
 
   static List<byte[]> of(ReplicatedState state) {
@@ -21,7 +21,7 @@ final class Frames {
   }
 
   /** Restores a state from a snapshot of another one. */
-  static void copy(ReplicatedState from, ReplicatedState to) {
+  public static void copy(ReplicatedState from, ReplicatedState to) {
     Iterator<byte[]> frames = of(from).iterator();
     to.readSnapshot(
         handler -> {

@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.state;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -118,6 +119,32 @@ class OutputStreamsTest {
     RecordFlyweight actual = restored.log.get(0);
     assertEquals(0, expected.buffer().compareTo(actual.buffer()));
     assertEquals(node.state.digest(), restored.state.digest());
+  }
+
+  @Test
+  void shouldForgetTheStreamsThatASnapshotLacks() {
+    Node restored = node();
+    restored.publisher.toOwner(OWNER, 1);
+    restored.publisher.toStream(TRADES, 2);
+    Frames.copy(node().state, restored.state);
+
+    assertArrayEquals(new long[0], restored.state.outputStreams().idsSorted());
+    assertEquals(1, restored.publisher.toOwner(OWNER, 3));
+    assertEquals(1, restored.publisher.toStream(TRADES, 4));
+  }
+
+  @Test
+  void shouldKeepAStreamOfASnapshotThatTheServiceDoesNotDeclare() {
+    Node node = node();
+    node.publisher.toStream(TRADES, 1);
+    EmptySnapshots service = (operation, answer) -> 0;
+    ReplicatedState without = new ReplicatedState(service, AnswerOutput.NONE, 8);
+    without.outputs();
+    Frames.copy(node.state, without);
+    Node restored = node();
+    Frames.copy(without, restored.state);
+
+    assertEquals(2, restored.publisher.toStream(TRADES, 2));
   }
 
   @Test

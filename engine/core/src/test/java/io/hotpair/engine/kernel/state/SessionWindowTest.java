@@ -8,6 +8,7 @@ import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.RingSlot;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
+import io.hotpair.engine.service.CloseReason;
 import io.hotpair.journal.sbe.NameAction;
 import io.hotpair.testing.EmptySnapshots;
 import java.util.stream.LongStream;
@@ -105,6 +106,18 @@ class SessionWindowTest {
     openNamed(3, SMALL);
     assertCached(3, 101 - SMALL, 100);
     assertEquals(101 - SMALL, state.session(3).checksums().first());
+  }
+
+  @Test
+  void shouldGiveANameWithoutASessionTheWindowAtTheUpgrade() {
+    rules(9, WindowField.ABSENT);
+    openNamed(1, WindowField.ABSENT);
+    send(1, 1, SMALL);
+    apply(records.sessionClose(1, SMALL + 1, CloseReason.CLIENT));
+    rules(ReplicatedState.RULES, 2);
+    openNamed(2, LARGE);
+
+    assertCached(2, SMALL - 1, SMALL);
   }
 
   @Test
