@@ -416,6 +416,11 @@ public final class ReplicatedState implements ServiceContext {
    * @throws IllegalStateException if this build does not support that version.
    */
   public void onRules(RuleVersions next) {
+    useRules(next);
+    replies.trim();
+  }
+
+  private void useRules(RuleVersions next) {
     RuleVersions applicable = new RuleVersions(RULES, service.rulesVersion());
     if (!applicable.covers(next)) {
       throw new IllegalStateException(
@@ -499,7 +504,7 @@ public final class ReplicatedState implements ServiceContext {
     clear();
     StateSnapshotReader reader =
         new StateSnapshotReader(sessions, names, timers, digest, closed, outputs, window);
-    onRules(reader.read(snapshot));
+    useRules(reader.read(snapshot));
     calls.readSnapshot(snapshot);
   }
 

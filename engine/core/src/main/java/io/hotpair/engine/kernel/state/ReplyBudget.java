@@ -41,9 +41,16 @@ final class ReplyBudget {
     buffers = new AnswerBuffers(capacities.get(Capacity.REPLY_CACHE_BYTES));
   }
 
-  /** Sets whether the bound applies, and evicts what earlier rules have cached beyond it. */
+  /** Sets whether the bound applies. */
   void enforce(boolean value) {
     isEnforced = value;
+  }
+
+  /**
+   * Evicts what earlier rules have cached beyond the bound. A restore must not call this: the text
+   * for an invalid answer can exceed the bound, and the other replicas then evict only later.
+   */
+  void trim() {
     makeRoom(0);
   }
 

@@ -15,6 +15,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class AlarmService implements ReplicatedService {
   static final int LENGTH = 2 * Long.BYTES;
   static final long CANCEL = -1;
+
+  /** The deadline of an operation whose answer has an invalid length. */
+  static final long INVALID = -2;
+
   static final long CHAINED_AFTER_NS = 40_000_000;
   private static final long CHAINED = 1_000;
 
@@ -30,6 +34,9 @@ final class AlarmService implements ReplicatedService {
   public int onOperation(Operation operation, MutableDirectBuffer answer) {
     long id = operation.buffer().getLong(operation.offset());
     long deadlineNs = operation.buffer().getLong(operation.offset() + Long.BYTES);
+    if (deadlineNs == INVALID) {
+      return -1;
+    }
     boolean wasPending = false;
     if (deadlineNs == CANCEL) {
       wasPending = context.cancelTimer(id);

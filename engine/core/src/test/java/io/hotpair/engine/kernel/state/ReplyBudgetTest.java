@@ -86,6 +86,22 @@ class ReplyBudgetTest {
     }
   }
 
+  /** The text in place of an invalid answer takes more room than was made for it. */
+  @Test
+  void shouldEvictNothingWhenItRestoresACacheBeyondTheBudget() {
+    rules(7);
+    open(1);
+    UnsafeBuffer invalid = new UnsafeBuffer(new byte[AlarmService.LENGTH]);
+    invalid.putLong(Long.BYTES, AlarmService.INVALID);
+    long largest = 0;
+    for (int step = 0; step < 200; step++) {
+      offer(1, 1, 1);
+      apply(RecordKind.OPERATION, 1, state.session(1).lastClientSequence() + 1, invalid);
+      largest = Math.max(largest, reload());
+    }
+    assertTrue(largest > BUDGET, "the cache has never exceeded the budget");
+  }
+
   private int kept(long id) {
     return state.session(id).replies().keptSorted().length;
   }
