@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.state.Baseline;
 import io.hotpair.engine.kernel.state.CorruptSnapshotException;
 import io.hotpair.engine.kernel.state.HostFailure;
@@ -54,7 +55,7 @@ public final class SnapshotStore {
 
   private final Disk disk;
   private final Path directory;
-  private volatile Newest newest = Newest.NONE;
+  private volatile Newest newest;
   private volatile Baseline baseline = Baseline.NONE;
   private Runnable onNewest = () -> {};
 
@@ -73,23 +74,20 @@ public final class SnapshotStore {
    *
    * @param sequence the sequence number of its last record, or 0 if there is no snapshot
    * @param length the file's length in bytes
+   * @param bytesPerRecord see {@link Capacity#SNAPSHOT_BYTES_PER_RECORD}
    */
-  public record Newest(long sequence, long length) {
-    private static final Newest NONE = new Newest(0, 0);
-
-    /**
-     * A low estimate of the cost of sending or replaying one record, expressed in snapshot bytes.
-     * The value is less than half of a record's size in the journal.
-     */
-    private static final int BYTES_PER_RECORD = 64;
-
+  public record Newest(long sequence, long length, Limit bytesPerRecord) {
     /**
      * Returns whether a snapshot of this length is cheaper than sending or replaying the given
      * number of records. A snapshot has costs too: restoring it takes time, and writing it wears
      * the disk.
      */
     boolean isWorth(long records) {
-      return records * BYTES_PER_RECORD >= length;
+      boolean isCheaper = records * bytesPerRecord.value() >= length;
+      if (!isCheaper) {
+        bytesPerRecord.onReached();
+      }
+      return isCheaper;
     }
   }
 
@@ -107,6 +105,11 @@ public final class SnapshotStore {
     this.disk = disk;
     directory = nodeDirectory.resolve(DIRECTORY_NAME);
     openProof = new OpenProof(disk, nodeDirectory);
+    newest = newestOf(0, 0);
+  }
+
+  private Newest newestOf(long sequence, long length) {
+    return new Newest(sequence, length, capacities.get(Capacity.SNAPSHOT_BYTES_PER_RECORD));
   }
 
   /** Returns the snapshot directory, which may not exist. */
@@ -189,8 +192,8 @@ public final class SnapshotStore {
     newest =
         list().stream()
             .findFirst()
-            .map(entry -> new Newest(entry.sequence(), disk.length(entry.path())))
-            .orElse(Newest.NONE);
+            .map(entry -> newestOf(entry.sequence(), disk.length(entry.path())))
+            .orElse(newestOf(0, 0));
   }
 
   /** Renames a complete, fsynced file to its final snapshot name. */

@@ -40,14 +40,14 @@ public final class DigestFile {
   private final Limit limit;
   private final int maxEntries;
 
-  DigestFile(Disk disk, Path directory, Limit limit) {
+  public DigestFile(Disk disk, Path directory, Limit limit) {
     this.disk = disk;
     this.limit = limit;
     maxEntries = limit.intValue();
     file = directory.resolve(NAME);
   }
 
-  void append(StoredDigest digest) throws IOException {
+  public void append(StoredDigest digest) throws IOException {
     if (disk.length(file) + ENTRY_LENGTH > maxLength()) {
       limit.onReached();
       replace(thinned(entries()));
@@ -105,7 +105,7 @@ public final class DigestFile {
   }
 
   /** Returns the entries in the order of their storing. A damaged entry has no history. */
-  List<StoredDigest> entries() throws IOException {
+  public List<StoredDigest> entries() throws IOException {
     List<StoredDigest> entries = new ArrayList<>();
     ByteBuffer bytes = readBytes();
     for (int at = 0; at + CELL_LENGTH <= bytes.limit(); at += CELL_LENGTH) {

@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.client;
 
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.state.AnswerBuffers;
 import java.util.function.LongConsumer;
@@ -12,10 +13,8 @@ import org.jspecify.annotations.Nullable;
  * or it is cancelled. Allocates only while its buffers grow. Not thread-safe.
  */
 final class Queries {
-  /** The maximum number of unanswered queries. Must be a power of two. */
-  static final int WINDOW = 256;
-
-  private final PendingQuery[] pending = new PendingQuery[WINDOW];
+  private final Limit window;
+  private final PendingQuery[] pending;
   private final Sender sender;
   private final long resendAfterNs;
   private final AnswerBuffers buffers = new AnswerBuffers();
@@ -46,23 +45,26 @@ final class Queries {
     private boolean isDue;
   }
 
-  Queries(long resendAfterNs, Sender sender) {
+  Queries(Limit window, long resendAfterNs, Sender sender) {
+    this.window = window;
+    pending = new PendingQuery[window.intValue()];
     this.resendAfterNs = resendAfterNs;
     this.sender = sender;
-    for (int i = 0; i < WINDOW; i++) {
+    for (int i = 0; i < pending.length; i++) {
       pending[i] = new PendingQuery();
     }
   }
 
   /** Sends a query, and returns its number, or 0 if too many queries are unanswered. */
   long ask(DirectBuffer buffer, int offset, int length, QueryMode mode, long nowNs) {
-    PendingQuery query = pending[(int) (last + 1) & (WINDOW - 1)];
+    PendingQuery query = pending[(int) (last + 1) & (pending.length - 1)];
     if (query.number != 0) {
+      window.onReached();
       return 0;
     }
     last++;
     open++;
-    assert open <= WINDOW : open;
+    assert open <= pending.length : open;
     query.number = last;
     query.length = length;
     query.sentNs = nowNs;
@@ -80,13 +82,13 @@ final class Queries {
 
   /** Returns the position that an unanswered query asks for, or null. */
   @Nullable PositionRequest positionOf(long number) {
-    PendingQuery query = pending[(int) number & (WINDOW - 1)];
+    PendingQuery query = pending[(int) number & (pending.length - 1)];
     return number != 0 && query.number == number ? query.mode.position() : null;
   }
 
   /** Forgets a query that is answered or cancelled. Returns whether it was still unanswered. */
   boolean remove(long number) {
-    PendingQuery query = pending[(int) number & (WINDOW - 1)];
+    PendingQuery query = pending[(int) number & (pending.length - 1)];
     if (number == 0 || query.number != number) {
       return false;
     }
@@ -102,8 +104,8 @@ final class Queries {
     if (open == 0) {
       return;
     }
-    for (int i = 1; i <= WINDOW; i++) {
-      PendingQuery query = pending[(int) (last + i) & (WINDOW - 1)];
+    for (int i = 1; i <= pending.length; i++) {
+      PendingQuery query = pending[(int) (last + i) & (pending.length - 1)];
       if (query.number == 0) {
         continue;
       }
@@ -124,7 +126,9 @@ final class Queries {
   /** Forgets the queries that ask for a position, and passes their numbers to the consumer. */
   void removeThoseWithPosition(LongConsumer removed) {
     long newest = last; // the consumer may ask again
-    for (long number = Math.max(1, newest - WINDOW + 1); number <= newest && open > 0; number++) {
+    for (long number = Math.max(1, newest - pending.length + 1);
+        number <= newest && open > 0;
+        number++) {
       if (positionOf(number) != null && remove(number)) {
         removed.accept(number);
       }

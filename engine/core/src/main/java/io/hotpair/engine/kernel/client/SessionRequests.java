@@ -65,7 +65,8 @@ public final class SessionRequests {
     this.clock = clock;
     this.listener = listener;
     sendAgainAfterNs = options.timings().resendNs();
-    queries = new Queries(sendAgainAfterNs, this::ask);
+    queries =
+        new Queries(options.capacities().get(Capacity.QUERY_WINDOW), sendAgainAfterNs, this::ask);
     refusePosition = number -> listener.onQueryRefused(number, NO_POSITIONS);
     outbox = newOutbox(1);
   }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.model;
 
+import io.hotpair.engine.session.SessionName;
 import io.hotpair.journal.record.PackLayout;
 
 /**
@@ -69,6 +70,12 @@ public enum Capacity {
   TRIMMED_PER_CYCLE(4096),
 
   /**
+   * How long a client's message may wait on a standby before it is relayed to the primary. This is
+   * much longer than normal replication takes, and much shorter than a client's timeout.
+   */
+  RELAY_DELAY_NS(10_000_000),
+
+  /**
    * The pending messages that a standby examines for relaying at a time, so that it does not delay
    * acks and heartbeats.
    */
@@ -91,6 +98,15 @@ public enum Capacity {
    */
   REFUSED_MESSAGES(264),
 
+  /** How long such a message is kept. A client that still waits then repeats its request. */
+  REFUSED_KEEP_NS(5_000_000_000L),
+
+  /**
+   * A client's unanswered queries, a power of two. A node remembers as many failed ones, so a
+   * client must never have a larger value than a node.
+   */
+  QUERY_WINDOW(256),
+
   /** The clients whose refusal waits for their channel to connect. */
   REFUSED_CLIENTS(4),
 
@@ -110,6 +126,9 @@ public enum Capacity {
 
   /** The closed sessions that are remembered. That covers hours if a few close per second. */
   CLOSED_SESSIONS(1 << 15),
+
+  /** The names of sessions. */
+  SESSION_NAMES(SessionName.MAX_NAMES),
 
   /** The closed sessions or output streams in one frame of a snapshot. */
   SNAPSHOT_IDS_PER_FRAME(4096),
@@ -149,6 +168,12 @@ public enum Capacity {
   /** The least range of a snapshot that a replica requests. */
   SNAPSHOT_WINDOW_BYTES(256 << 10),
 
+  /**
+   * A low estimate of the cost of sending or replaying one record, expressed in snapshot bytes. The
+   * value is less than half of a record's size in the journal.
+   */
+  SNAPSHOT_BYTES_PER_RECORD(64),
+
   /** The least number of outputs that a joining replica requests. */
   OUTPUT_WINDOW(1024),
 
@@ -181,6 +206,9 @@ public enum Capacity {
    * failure-detection timeout.
    */
   OUTPUTS_PER_CYCLE(4096),
+
+  /** How long a node keeps a silent subscriber. A live one reports once a second. */
+  SUBSCRIBER_SILENCE_NS(5_000_000_000L),
 
   /** Bounds the walk through the packs, which many returning subscribers take in one duty cycle. */
   OUTPUTS_FROM_PACKS(4096),

@@ -23,8 +23,6 @@ import org.agrona.collections.Long2ObjectHashMap;
  * caught up. Used on the apply thread unless a method states otherwise.
  */
 public final class OutputSender {
-  private static final long SILENT_NS = 5 * OutputMerge.FOLLOW_INTERVAL_NS;
-
   /**
    * The maximum number of excess subscribers that are tracked so that they can be sent a refusal.
    * Any further subscribers are ignored.
@@ -69,6 +67,7 @@ public final class OutputSender {
   private final SubscriberQueue queue;
   private final Limit perCycle;
   private final Limit fromPacks;
+  private final Limit silence;
   private final int packBytes;
   private final OutputPackReader reader = new OutputPackReader();
   private final AtomicLong said = new AtomicLong();
@@ -103,6 +102,7 @@ public final class OutputSender {
     queue = new SubscriberQueue(capacities);
     perCycle = capacities.get(Capacity.OUTPUTS_PER_CYCLE);
     fromPacks = capacities.get(Capacity.OUTPUTS_FROM_PACKS);
+    silence = capacities.get(Capacity.SUBSCRIBER_SILENCE_NS);
     packBytes = capacities.get(Capacity.OUTPUT_PACK_BYTES).intValue();
   }
 
@@ -413,7 +413,7 @@ public final class OutputSender {
     long currentEpoch = publishedEpoch.getAndSet(0);
     for (int i = subscribers.size() - 1; i >= 0; i--) { // an iterator would be allocated each time
       Subscriber subscriber = subscribers.get(i);
-      if (nowNs - subscriber.heardNs > SILENT_NS) {
+      if (silence.isExceededBy(nowNs - subscriber.heardNs)) {
         subscribers.remove(i);
         byId.remove(subscriber.latest.followerId());
         giveUp(subscriber);

@@ -67,6 +67,8 @@ final class PackSlab {
     bytes.putInt(index + LENGTH, length);
     bytes.putBytes(index + HEADER_LENGTH, pack, 0, length);
     if (has(previous)) {
+      // A gap would only send each subscriber to the output log, so nothing else shows it.
+      assert lastNumber(previous) + 1 == firstNumber : "a stream's packs have no gaps";
       bytes.putLong(indexOf(previous) + NEXT, address);
     }
     return address;

@@ -79,7 +79,7 @@ public final class ReplicatedState implements ServiceContext {
     calls = new ServiceCalls(service, hostFailure);
     this.output = output;
     this.window = window;
-    names = new SessionNames(output);
+    names = new SessionNames(output, capacities.get(Capacity.SESSION_NAMES));
     senders = new ServiceSessions(sessions, calls, output);
     replies = new ReplyBudget(sessions.values(), names, capacities);
     start(service);

@@ -1,8 +1,8 @@
 package io.hotpair.engine.kernel.state;
 
 import io.hotpair.engine.kernel.model.Generations;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.state.Session.Naming;
-import io.hotpair.engine.session.SessionName;
 import io.hotpair.journal.sbe.NameResult;
 import java.util.Collection;
 import java.util.Comparator;
@@ -20,6 +20,7 @@ final class SessionNames {
 
   private final Map<String, Entry> entries = new TreeMap<>();
   private final AnswerOutput output;
+  private final Limit maxNames;
   private long lastGeneration;
   private boolean areFormerNamesKept;
 
@@ -37,7 +38,8 @@ final class SessionNames {
     }
   }
 
-  SessionNames(AnswerOutput output) {
+  SessionNames(AnswerOutput output, Limit maxNames) {
+    this.maxNames = maxNames;
     this.output = output;
   }
 
@@ -78,7 +80,7 @@ final class SessionNames {
           ? new NameReply(NameResult.OTHER_GENERATION, 0, 0, 0, "")
           : entry.reply(NameResult.OTHER_GENERATION);
     }
-    if (entry == null && entries.size() >= SessionName.MAX_NAMES) {
+    if (entry == null && maxNames.isReachedBy(entries.size())) {
       return refused(name, whyFull(session.clientKey()));
     }
     if (entry == null) {
@@ -132,7 +134,7 @@ final class SessionNames {
             .map(Entry::name)
             .collect(Collectors.joining(", "));
     return "the cluster already has "
-        + SessionName.MAX_NAMES
+        + maxNames.value()
         + " names. Open a name that is no longer needed, and call releaseName()."
         + (oldest.isEmpty() ? "" : " Least recently opened: " + oldest + ".");
   }

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.snapshot.SnapshotStore.Newest;
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import org.junit.jupiter.api.Test;
 
 class SnapshotScheduleTest {
@@ -11,10 +14,11 @@ class SnapshotScheduleTest {
 
   @Test
   void shouldSnapshotWhenAReplayWouldCostMore() {
-    Newest none = new Newest(0, 0);
+    Limit perRecord = Capacities.PRODUCTION.get(Capacity.SNAPSHOT_BYTES_PER_RECORD);
+    Newest none = new Newest(0, 0, perRecord);
     assertFalse(schedule.isReplayLong(199, none));
     assertTrue(schedule.isReplayLong(200, none));
-    Newest large = new Newest(1, 64 * 300);
+    Newest large = new Newest(1, 64 * 300, perRecord);
     assertFalse(schedule.isReplayLong(299, large));
     assertTrue(schedule.isReplayLong(300, large));
   }

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -12,11 +15,13 @@ import org.junit.jupiter.api.Test;
 class QueriesTest {
   private static final long PATIENCE_NS = 100;
   private static final int SEQUENCED = 8;
+  private static final Limit WINDOW = Capacities.PRODUCTION.get(Capacity.QUERY_WINDOW);
 
   private final List<String> asked = new ArrayList<>();
   private boolean isFull;
   private final Queries queries =
       new Queries(
+          WINDOW,
           PATIENCE_NS,
           (number, mode, isAgain, buffer, length) ->
               !isFull
@@ -46,14 +51,14 @@ class QueriesTest {
 
   @Test
   void shouldLimitTheUnansweredQueries() {
-    for (int i = 1; i <= Queries.WINDOW; i++) {
+    for (int i = 1; i <= WINDOW.value(); i++) {
       assertEquals(i, ask(i, 0));
     }
     assertEquals(0, ask(1, 0));
     assertTrue(queries.remove(2));
     assertEquals(0, ask(1, 0), "the next place is that of the first question");
     assertTrue(queries.remove(1));
-    assertEquals(Queries.WINDOW + 1, ask(1, 0));
+    assertEquals(WINDOW.value() + 1, ask(1, 0));
     assertFalse(queries.remove(0));
   }
 

@@ -236,5 +236,6 @@ public final class Simulator {
       sim.faults().splits().isolateInsideBatch(sim.newRandom());
     }
     new LateIncidents(sim, sim.newRandom()).run();
+    sim.recovery().checkStates();
   }
 }

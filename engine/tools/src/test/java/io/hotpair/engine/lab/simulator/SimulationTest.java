@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.Reached;
 import io.hotpair.engine.lab.simulator.base.Situation;
@@ -46,10 +45,6 @@ class SimulationTest {
   private static final int SYSTEM_SEEDS = 80;
   private static final int RECOVERY_SEEDS = 50;
   private static final int LONG_LIFE_SEEDS = 2;
-
-  /** Too few runs reach these for a stable gate. Each only costs a client another request. */
-  private static final Set<Capacity> SELDOM =
-      Set.of(Capacity.REFUSED_MESSAGES, Capacity.LAGGING_SKIPPED);
 
   /** The ranges that have run, so that a test can count what other tests' runs have reached. */
   private final Map<Runs, SimulationReport> reports = new HashMap<>();
@@ -231,7 +226,7 @@ class SimulationTest {
     run(RunKind.SITE_LOSS, QUICK_SEEDS, 1).addReachedTo(reached);
 
     reached.table().forEach(System.out::println);
-    assertEquals(List.of(), reached.missed(SELDOM), "what no run has reached");
+    assertEquals(List.of(), reached.missed(), "what no run has reached");
   }
 
   private SimulationReport run(RunKind kind, int seeds, int watchdogs) {

@@ -87,6 +87,7 @@ final class ReplicateStage {
     }
     while (position < journaled && (isUnlimited || position == first || !turn.isOver())) {
       RingSlot slot = ring.slot(position + 1);
+      assert ring.replicated().get() < slot.firstPosition() : "a run is freed once all is sent";
       int count = (int) (slot.lastPosition() - position);
       if (isToBeSent(slot)) {
         assert protocol.isSequencing() : "only the primary replicates";

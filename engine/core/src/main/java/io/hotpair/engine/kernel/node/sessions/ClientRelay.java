@@ -17,8 +17,8 @@ import org.agrona.collections.Long2LongHashMap;
  * <p>A session is either direct, which is the normal case, or relayed. It becomes relayed when
  *
  * <ul>
- *   <li>one of its messages stays in {@link PendingOperations} for {@link #DELAY_NS} although the
- *       primary is alive,
+ *   <li>one of its messages stays in {@link PendingOperations} for {@link Capacity#RELAY_DELAY_NS}
+ *       although the primary is alive,
  *   <li>its client repeats a request that the primary should have sequenced, or
  *   <li>the primary reports that the client is silent.
  * </ul>
@@ -30,12 +30,6 @@ import org.agrona.collections.Long2LongHashMap;
  * retransmits, and the primary sequences each operation once. Used on the sequencing thread.
  */
 public final class ClientRelay {
-  /**
-   * How long a client message may wait on the standby before it is relayed to the primary. This is
-   * much longer than normal replication takes, and much shorter than a client's timeout.
-   */
-  static final long DELAY_NS = 10_000_000;
-
   private static final long SWEEP_INTERVAL_NS = 1_000_000_000;
 
   private static final long ABSENT = Long.MIN_VALUE;
@@ -46,6 +40,7 @@ public final class ClientRelay {
   private final RelayOutput output;
   private final Limit openings;
   private final Limit scanned;
+  private final Limit delay;
   private final int maxRelayed;
   private final PendingOperations.Visitor visitor = this::onPending;
 
@@ -90,7 +85,7 @@ public final class ClientRelay {
    */
   private long waitingEnd;
 
-  /** The pending messages before this position have waited for {@link #DELAY_NS}. */
+  /** The pending messages before this position have waited for {@link Capacity#RELAY_DELAY_NS}. */
   private long overdueEnd;
 
   ClientRelay(
@@ -106,6 +101,7 @@ public final class ClientRelay {
     this.output = output;
     openings = capacities.get(Capacity.RELAYED_OPENINGS);
     scanned = capacities.get(Capacity.RELAY_SCAN);
+    delay = capacities.get(Capacity.RELAY_DELAY_NS);
     maxRelayed = maxSessions + openings.intValue();
   }
 
@@ -125,7 +121,7 @@ public final class ClientRelay {
     if (nowNs - nextSweepNs >= 0) {
       sweep();
     }
-    if (waitingEnd != 0 && isPrimaryAliveAfter(cursorSinceNs + DELAY_NS / 2)) {
+    if (waitingEnd != 0 && isPrimaryAliveAfter(cursorSinceNs + delay.value() / 2)) {
       overdueEnd = isSecondHalf ? waitingEnd : overdueEnd;
       isSecondHalf = true;
       cursorSinceNs = nowNs;
@@ -250,7 +246,7 @@ public final class ClientRelay {
 
   /**
    * Records a request that the client repeats until it succeeds. Returns whether the client has
-   * been asking for {@link #DELAY_NS}, or the table has no room to find that out.
+   * been asking for {@link Capacity#RELAY_DELAY_NS}, or the table has no room to find that out.
    */
   private boolean isOverdue(Long2LongHashMap firstRequestsNs, long sessionId) {
     long sinceNs = firstRequestsNs.get(sessionId);
@@ -258,7 +254,7 @@ public final class ClientRelay {
       firstRequestsNs.put(sessionId, nowNs);
       return false;
     }
-    return sinceNs == ABSENT || nowNs - sinceNs >= DELAY_NS;
+    return sinceNs == ABSENT || delay.isReachedBy(nowNs - sinceNs);
   }
 
   /** Handles a request about a session name. The client repeats it until it receives a reply. */

@@ -59,7 +59,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
     this.sharedRole = sharedRole;
     this.inProcess = inProcess;
     Capacities capacities = settings.capacities();
-    refusedBudget = new RefusedMessages.Budget(clock, capacities.get(Capacity.REFUSED_MESSAGES));
+    refusedBudget = new RefusedMessages.Budget(clock, capacities);
     // SessionEgress sets the first field, which is the window.
     configuration.putInt(Integer.BYTES, settings.configuration().operationMaxLength());
     configuration.putInt(

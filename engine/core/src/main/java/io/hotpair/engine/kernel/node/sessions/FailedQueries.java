@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
  * apply thread.
  */
 final class FailedQueries {
-  /** A client has at most this many unanswered queries, so it never repeats an earlier one. */
-  private static final int WINDOW = 256;
-
   private static final String EARLIER = "the query has already failed on this node";
 
   private final Long2ObjectHashMap<OfSession> bySession = new Long2ObjectHashMap<>();
   private final LongPredicate isOpen;
+
+  /** A client has at most this many unanswered queries, so it never repeats an earlier one. */
+  private final int window;
 
   private static final class OfSession {
     /** Bit n is set if the query with the number {@code newest - n} has failed. */
@@ -28,7 +28,8 @@ final class FailedQueries {
   }
 
   /** {@code isOpen} tests whether a session still exists. */
-  FailedQueries(LongPredicate isOpen) {
+  FailedQueries(int window, LongPredicate isOpen) {
+    this.window = window;
     this.isOpen = isOpen;
   }
 
@@ -40,17 +41,17 @@ final class FailedQueries {
       bySession.put(sessionId, session);
     }
     if (number > session.newest) {
-      int shift = (int) Math.min(number - session.newest, WINDOW);
+      int shift = (int) Math.min(number - session.newest, window);
       BitSet shifted = new BitSet();
       session.failed.stream()
           .map(age -> age + shift)
-          .filter(age -> age < WINDOW)
+          .filter(age -> age < window)
           .forEach(shifted::set);
       session.failed = shifted;
       session.newest = number;
       session.newestReason = reason;
     }
-    if (Long.compareUnsigned(session.newest - number, WINDOW) < 0) {
+    if (Long.compareUnsigned(session.newest - number, window) < 0) {
       session.failed.set((int) (session.newest - number));
     }
   }
@@ -65,6 +66,6 @@ final class FailedQueries {
     if (age == 0) {
       return session.newestReason;
     }
-    return Long.compareUnsigned(age, WINDOW) >= 0 || session.failed.get((int) age) ? EARLIER : null;
+    return Long.compareUnsigned(age, window) >= 0 || session.failed.get((int) age) ? EARLIER : null;
   }
 }

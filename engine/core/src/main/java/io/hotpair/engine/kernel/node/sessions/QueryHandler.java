@@ -1,5 +1,7 @@
 package io.hotpair.engine.kernel.node.sessions;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.AnswerChannel.Status;
@@ -61,11 +63,17 @@ public final class QueryHandler {
    *     onQuery}.
    */
   public QueryHandler(
-      ReplicatedState state, Clients clients, Consumer<Throwable> onServiceFailure) {
+      ReplicatedState state,
+      Clients clients,
+      Capacities capacities,
+      Consumer<Throwable> onServiceFailure) {
     this.onServiceFailure = onServiceFailure;
     this.state = state;
     this.clients = clients;
-    failed = new FailedQueries(sessionId -> state.session(sessionId) != null);
+    failed =
+        new FailedQueries(
+            capacities.get(Capacity.QUERY_WINDOW).intValue(),
+            sessionId -> state.session(sessionId) != null);
   }
 
   /**

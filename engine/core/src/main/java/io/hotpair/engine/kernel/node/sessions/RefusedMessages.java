@@ -1,11 +1,12 @@
 package io.hotpair.engine.kernel.node.sessions;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.state.AnswerChannel.Result;
 import io.hotpair.engine.kernel.state.AnswerChannel.Status;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -18,19 +19,18 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class RefusedMessages {
-  /** A client that still waits by then has repeated its request, or will. */
-  private static final long KEEP_NS = TimeUnit.SECONDS.toNanos(5);
-
   /**
    * The memory that all sessions of a node share. Beyond it, clients must repeat their requests.
    */
   static final class Budget {
     private final NanoClock clock;
     private final Limit perSession;
+    private final Limit keep;
     private long freeBytes = 16 << 20;
 
-    Budget(NanoClock clock, Limit perSession) {
-      this.perSession = perSession;
+    Budget(NanoClock clock, Capacities capacities) {
+      perSession = capacities.get(Capacity.REFUSED_MESSAGES);
+      keep = capacities.get(Capacity.REFUSED_KEEP_NS);
       this.clock = clock;
     }
   }
@@ -83,7 +83,7 @@ final class RefusedMessages {
     for (; !isEmpty(); count++) {
       Message first = messages.element();
       if (sender.send(first) == Result.BACK_PRESSURED
-          && budget.clock.nanoTime() - first.keptNs() < KEEP_NS) {
+          && !budget.keep.isReachedBy(budget.clock.nanoTime() - first.keptNs())) {
         messages.add(messages.remove());
         break;
       }

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class ClientRelayTest {
   private static final long MS = 1_000_000;
-  private static final long DELAY_NS = ClientRelay.DELAY_NS;
+  private static final long DELAY_NS = Capacity.RELAY_DELAY_NS.production();
 
   /** To the primary, back to the standby, and one duty cycle to notice. */
   private static final long HOPS_NS = 3 * RelayPair.STEP_NS;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.Capacities;
-import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.state.AnswerChannel.Result;
 import io.hotpair.engine.kernel.state.AnswerChannel.Status;
 import java.util.ArrayList;
@@ -19,9 +18,7 @@ class RefusedMessagesTest {
 
   private long nowNs;
   private final RefusedMessages refused =
-      new RefusedMessages(
-          new RefusedMessages.Budget(
-              () -> nowNs, Capacities.PRODUCTION.get(Capacity.REFUSED_MESSAGES)));
+      new RefusedMessages(new RefusedMessages.Budget(() -> nowNs, Capacities.PRODUCTION));
   private final List<Long> sent = new ArrayList<>();
 
   private void keep(long number, int length) {

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Counts how often one or more runs have reached each {@link Situation} and each {@link Capacity}.
@@ -68,9 +67,8 @@ public final class Reached {
   }
 
   /** Returns the descriptions of what no run has reached. */
-  public List<String> missed(Set<Capacity> exempt) {
+  public List<String> missed() {
     Map<String, Count> all = byDescription();
-    exempt.forEach(capacity -> all.remove(describe(capacity)));
     all.values().removeIf(count -> count.times > 0);
     return List.copyOf(all.keySet());
   }

@@ -7,6 +7,7 @@ package io.hotpair.engine.lab.simulator.base;
  */
 public enum Situation {
   SPLIT_BATCH("a datagram ends inside a batch"),
+  BACK_PRESSURE_INSIDE_BATCH("back pressure stops the primary inside a batch"),
   TRUNCATION("a journal is truncated"),
   TRUNCATION_INSIDE_BATCH("a journal is truncated inside a batch"),
   PAUSE_INSIDE_BATCH("the apply stage's turn ends inside a batch"),
@@ -27,6 +28,7 @@ public enum Situation {
   REPAIR_FROM_PEER("a node with corrupt files repairs itself from its peer"),
   JOURNAL_SET_ASIDE("a node sets an abandoned history aside"),
   CHANGED_SERVICE("a node restarts with a changed service, and its replay differs"),
+  FOREIGN_DIGEST("a node starts with a stored digest of another history"),
   SKIP("an operator skips a call that throws"),
   OUTPUTS_PRUNED("retention deletes a segment of outputs"),
   OUTPUT_GAP("a subscriber needs outputs that are deleted"),

@@ -102,12 +102,16 @@ public final class BatchSplits {
   private static List<Long> endsInsideRuns(SimNode node, Frame frame) {
     List<Long> inside = new ArrayList<>(FrameEdits.insideRuns(frame));
     long last = FrameEdits.lastInBatch(frame);
-    if (last >= node.disk().first()
-        && last < node.disk().last()
-        && sharesRun(node.disk().bytes(last), node.disk().bytes(last + 1))) {
+    if (isInsideRun(node, last)) {
       inside.add(last);
     }
     return inside;
+  }
+
+  static boolean isInsideRun(SimNode node, long last) {
+    return last >= node.disk().first()
+        && last < node.disk().last()
+        && sharesRun(node.disk().bytes(last), node.disk().bytes(last + 1));
   }
 
   void onTruncated(SimNode node, long last) {

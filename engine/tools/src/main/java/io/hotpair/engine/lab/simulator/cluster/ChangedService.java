@@ -10,6 +10,8 @@ import java.util.List;
 public final class ChangedService {
   private static final int OPERATIONS = 5;
   private static final long STORING_NS = 1_000_000_000;
+  private static final long REPLAY_NS = 40_000_000;
+  private static final long MAX_OPERATION_NS = 1_000_000;
 
   private ChangedService() {}
 
@@ -38,10 +40,13 @@ public final class ChangedService {
         node.services()
             .replays()
             .install(random.between(snapshot + 1, last), last, random.happens(0.5));
+        // The background threads must get turns before the replay reaches the changed records.
+        node.slowDown(Math.min(MAX_OPERATION_NS, REPLAY_NS / (last - snapshot)), 0);
       }
     }
     chosen.forEach(SimNode::revive);
     sim.require(() -> chosen.stream().noneMatch(node -> node.services().replays().isInstalled()));
+    chosen.forEach(node -> node.slowDown(0, 0));
     sim.requireRecovery();
   }
 

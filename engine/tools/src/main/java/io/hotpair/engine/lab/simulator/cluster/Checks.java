@@ -71,8 +71,8 @@ public final class Checks {
     timers = new TimerChecks(sim.parameters().sizes().pipeline().ringSize());
     readiness = new ReadinessCheck(sim);
     losses = new LossChecks(sim);
-    checkedCommitted = new long[sim.maxEndpoints()];
-    checkedApplied = new long[sim.maxEndpoints()];
+    checkedCommitted = new long[sim.endpoints().endOfProcesses()];
+    checkedApplied = new long[sim.endpoints().endOfProcesses()];
   }
 
   void onStart(SimNode node) {
@@ -302,7 +302,7 @@ public final class Checks {
     checkedApplied[id] = applied;
     readiness.afterStep(node);
     if (protocol.isSequencing()) {
-      long who = node.incarnation() * sim.maxEndpoints() + id;
+      long who = node.incarnation() * sim.endpoints().endOfProcesses() + id;
       long former = sequencerOf.put(protocol.view().epoch(), who);
       if (former != NOBODY && former != who) {
         throw new Violation(

@@ -408,19 +408,22 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
 
   /** Lets further clients share this process's streams, as the traders of a gateway do. */
   public void receiveVisitors() {
-    visitors =
-        new Visitors(
-            sim,
-            () -> ++lastId,
-            receiver ->
-                new ClientWire(
-                    RunParameters.CLUSTER_NAME,
-                    receiver,
-                    (handler, cluster) ->
-                        new ClientTransport(streams, handler, sim.rejections(), cluster, () -> {}),
-                    sendLimit,
-                    timelines),
-            random.split());
+    visitors = new Visitors(sim, this::newId, this::connectAnother, random.split());
+  }
+
+  long newId() {
+    return ++lastId;
+  }
+
+  /** Connects a further client to this process's streams. */
+  ClientWire connectAnother(Consumer<Reply> receiver) {
+    return new ClientWire(
+        RunParameters.CLUSTER_NAME,
+        receiver,
+        (handler, cluster) ->
+            new ClientTransport(streams, handler, sim.rejections(), cluster, () -> {}),
+        sendLimit,
+        timelines);
   }
 
   /** Returns how long this process's own inboxes may delay the visitors that it has received. */

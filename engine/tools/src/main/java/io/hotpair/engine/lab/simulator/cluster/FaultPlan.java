@@ -24,6 +24,9 @@ public final class FaultPlan {
   private static final long MIN_CLOCK_SKEW_NS = 1_000_000_000L;
   private static final long MAX_CLOCK_SKEW_NS = 40 * 86_400_000_000_000L;
 
+  /** A publication also refuses single frames, as at the end of a term, and so ends any loop. */
+  private static final double LONE_REFUSAL = 0.1;
+
   private final SimRun sim;
   private final RunParameters parameters;
   private final SimRandom promotions;
@@ -393,15 +396,18 @@ public final class FaultPlan {
   }
 
   private void delay() {
-    int from = random.below(sim.endpoints());
-    int to = random.below(sim.endpoints());
+    int from = random.below(sim.endpoints().endOfClients());
+    int to = random.below(sim.endpoints().endOfClients());
     sim.network().slow(from, to, random.scaled(2, 100));
     sim.event(NAME, "slows endpoint # to #", from, to);
     later(() -> sim.network().reconnect(from, to));
   }
 
   boolean isBackPressured(int nodeId) {
-    return nodeId < isBackPressured.length && isBackPressured[nodeId] && backPressure.happens(0.9);
+    if (nodeId < isBackPressured.length && isBackPressured[nodeId]) {
+      return backPressure.happens(0.9);
+    }
+    return isInjecting && parameters.has(Fault.BACK_PRESSURE) && backPressure.happens(LONE_REFUSAL);
   }
 
   public void endBackPressure(int nodeId) {

@@ -91,6 +91,13 @@ final class OutputConsumer implements OutputMerge.Taker {
     }
   }
 
+  /** Gives up the outputs up to a later one, as a caller does that seeks forward. */
+  void skipTo(long output) {
+    number = output;
+    epoch = 0;
+    subscription.restart(number, epoch);
+  }
+
   private void checkAgainstState(long output, long record) {
     if (record != 0 && (output <= stateNumber) != (record <= stateSequence)) {
       throw new Violation(

@@ -18,7 +18,7 @@ final class ReadinessCheck {
 
   ReadinessCheck(SimRun sim) {
     this.sim = sim;
-    appliedBeforeTrial = new long[sim.maxEndpoints()];
+    appliedBeforeTrial = new long[sim.endpoints().endOfProcesses()];
   }
 
   /** Checks that a replica with an Admit record has applied what preceded its trial. */

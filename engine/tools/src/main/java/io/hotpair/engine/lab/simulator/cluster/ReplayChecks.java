@@ -1,17 +1,27 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.internal.storage.DigestFile;
 import io.hotpair.engine.internal.storage.MismatchFile;
 import io.hotpair.engine.internal.storage.RepairNeededException;
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
+import io.hotpair.engine.kernel.model.StoredDigest;
+import io.hotpair.engine.lab.simulator.base.Mix;
+import io.hotpair.engine.lab.simulator.base.SimRandom;
 import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.service.SimService;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import io.hotpair.engine.lab.simulator.storage.SimFiles;
+import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.record.SkipTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +30,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplayChecks {
   private static final Path DIGESTS = SimFiles.ROOT.resolve("DIGESTS");
+
+  /** The share of launches that find digests of other histories. */
+  private static final double WITH_FOREIGN_DIGESTS = 0.3;
+
+  /** No record of the simulator's service causes this many calls. */
+  private static final int UNUSED_CALL = 1_000;
 
   private final SimRun sim;
   private final SimNode node;
@@ -59,6 +75,64 @@ final class ReplayChecks {
       service.changeResults(change.from(), change.to());
     }
     return service;
+  }
+
+  /**
+   * Sometimes adds the digests that an abandoned history can leave behind. Each differs from the
+   * node's own in one mark of its history, and the replay must pass over it. Runs seldom produce
+   * them, and never with only one mark that differs.
+   */
+  void beforeReplay(SkipTable skips) {
+    SimDisk disk = node.disk();
+    SimRandom random = new SimRandom(Mix.of(sim.nowNs(), node.endpoint()));
+    if (change != null || disk.isCorrupt() || !random.happens(WITH_FOREIGN_DIGESTS)) {
+      return;
+    }
+    Limit unthinned = Capacities.PRODUCTION.get(Capacity.STORED_DIGESTS);
+    DigestFile file = new DigestFile(disk.inspect(), SimFiles.ROOT, unthinned);
+    try {
+      List<StoredDigest> own = file.entries().stream().filter(it -> isOwn(it, skips)).toList();
+      if (!own.isEmpty()) {
+        file.append(foreignTwinOf(own.get(own.size() - 1), skips, random));
+        sim.reach(Situation.FOREIGN_DIGEST);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private boolean isOwn(StoredDigest digest, SkipTable skips) {
+    long sequence = digest.sequence();
+    return sequence >= node.disk().first()
+        && sequence <= node.disk().last()
+        && digest.epoch() == recordAt(sequence).epoch()
+        && digest.history()
+            == StoredDigest.historyOf(sequence, recordAt(sequence).timestampNs(), skips);
+  }
+
+  private StoredDigest foreignTwinOf(StoredDigest own, SkipTable skips, SimRandom random) {
+    long sequence = own.sequence();
+    long epoch = own.epoch();
+    long timestampNs = recordAt(sequence).timestampNs();
+    switch (random.below(3)) {
+      case 0 -> epoch = Long.MAX_VALUE;
+      case 1 -> timestampNs++;
+      default -> skips = skips.with(List.of(new SkipTable.Skip(epoch, sequence, UNUSED_CALL)));
+    }
+    int history = StoredDigest.historyOf(sequence, timestampNs, skips);
+    return new StoredDigest(sequence, ~own.digest(), epoch, history);
+  }
+
+  private RecordFlyweight recordAt(long sequence) {
+    byte[] bytes = node.disk().bytes(sequence);
+    return new RecordFlyweight().wrap(new UnsafeBuffer(bytes), 0, bytes.length);
+  }
+
+  /** A changed service would spoil a snapshot, and its failed proof would set good ones aside. */
+  void onSnapshotInstance() {
+    if (node.pipeline().isReplayUnconfirmed()) {
+      sim.fail(violation("begins a snapshot or a proof before its replay is confirmed"));
+    }
   }
 
   void afterDutyCycle() {
@@ -122,7 +196,11 @@ final class ReplayChecks {
 
   private void require(boolean condition, String otherwise) {
     if (!condition) {
-      throw new Violation("replays-are-compared", node.name() + " " + otherwise);
+      throw violation(otherwise);
     }
+  }
+
+  private Violation violation(String what) {
+    return new Violation("replays-are-compared", node.name() + " " + what);
   }
 }

@@ -82,7 +82,8 @@ public final class SimBuilds {
   }
 
   public boolean canReach(SimInterface from, int to) {
-    return sim.isClient(from.endpoint()) || Math.abs(running[from.endpoint()] - running[to]) <= 1;
+    return sim.endpoints().isClient(from.endpoint())
+        || Math.abs(running[from.endpoint()] - running[to]) <= 1;
   }
 
   /**

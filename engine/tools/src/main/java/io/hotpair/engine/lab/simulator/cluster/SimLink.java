@@ -85,7 +85,7 @@ public final class SimLink {
 
   /** Returns the endpoint of a target's process in the source's network. */
   public int endpointOf(SimNode node) {
-    return source.linkEndpoint(target.processes().indexOf(node));
+    return source.endpoints().ofLink(target.processes().indexOf(node));
   }
 
   AnswerReceiver receiver(int endpoint) {

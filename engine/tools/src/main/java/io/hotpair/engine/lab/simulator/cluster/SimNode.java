@@ -41,6 +41,7 @@ public final class SimNode {
   private final CrashPoints points;
   private final SimPeerSearch search;
   private final NodeServices services;
+  private final StateChecks stateChecks;
   private final NodeExits exits;
   private final ThreadFaults threads;
 
@@ -73,6 +74,7 @@ public final class SimNode {
     search = new SimPeerSearch(sim, this);
     this.random = random;
     services = new NodeServices(sim, this);
+    stateChecks = new StateChecks(sim, this);
     exits = new NodeExits(sim, this, random);
     threads = new ThreadFaults(random);
     scheduler = new SimThreads(sim, random.split(), () -> this.disk.takesNs(), this::beforeFsync);
@@ -138,6 +140,7 @@ public final class SimNode {
     sim.checks().afterDutyCycle(this);
     exits.requireDoubt(false);
     services.replays().afterDutyCycle();
+    stateChecks.afterDutyCycle();
     cycleEndNs = localNs();
     long stepNs = sim.parameters().stepNs();
     // As in production, the media driver of an idle node takes longer to notice a message.
@@ -198,6 +201,7 @@ public final class SimNode {
     StorageTasks storage = new StorageTasks(sim, this, search);
     try {
       NodeStorage files = storage.open();
+      services.replays().beforeReplay(files.journal().skips());
       process = new NodeProcess(sim, this, storage, random);
       process.start(files, maxClients);
       onStarted();
@@ -479,6 +483,10 @@ public final class SimNode {
   /** Returns the last record whose digest the running process has stored. */
   long storedDigest() {
     return process.storage().digests().storedSequence();
+  }
+
+  StateChecks stateChecks() {
+    return stateChecks;
   }
 
   NodeServices services() {

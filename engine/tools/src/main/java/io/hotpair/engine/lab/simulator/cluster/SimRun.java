@@ -3,7 +3,6 @@ package io.hotpair.engine.lab.simulator.cluster;
 import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.Reached;
-import io.hotpair.engine.lab.simulator.base.SimClock;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
 import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.base.Trace;
@@ -19,7 +18,6 @@ import io.hotpair.engine.lab.simulator.storage.SimHost;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.transport.frame.FrameRejections;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,13 +47,6 @@ public final class SimRun {
   public static final int SEED_WITH_A_NAME = 2;
 
   private static final long POLL_NS = 2_000_000;
-  private static final long LIVENESS_NS = 5_000_000_000L;
-
-  /**
-   * The maximum number of extra processes in a run. The first process of each node does not count
-   * as extra.
-   */
-  private static final int MAX_EXTRA_PROCESSES = 6;
 
   private final long seed;
 
@@ -73,6 +64,7 @@ public final class SimRun {
   private final SimRoutes routes = new SimRoutes(this);
   private final ClosedSessionChecks closedSessions = new ClosedSessionChecks(this);
   private final Checks checks;
+  private final RecoveryChecks recovery;
   private final SimBuilds builds;
   private final List<SimNode> processes = new ArrayList<>();
   private final List<SimWatchdog> watchdogs = new ArrayList<>();
@@ -83,7 +75,7 @@ public final class SimRun {
   private final SimLiveness liveness;
   private final SimRandom others;
   private final boolean hasObserver;
-  private final int firstLinkEndpoint;
+  private final Endpoints endpoints;
   private final Map<String, Long> counts = new TreeMap<>();
   private final Reached reached = new Reached();
   private Violation caught;
@@ -136,17 +128,17 @@ public final class SimRun {
             injector::injects,
             random.split());
     capacities = new Capacities(parameters.sizes().capacities()::of, reached::add);
-    firstLinkEndpoint = maxEndpoints() + options.allWatchdogs() - 1;
-    int linkEndpoints = name.isEmpty() ? 0 : nodeCount + MAX_EXTRA_PROCESSES;
-    network = new SimNetwork(firstLinkEndpoint + linkEndpoints, parameters, random.split());
+    endpoints = new Endpoints(nodeCount, parameters.clients(), options.allWatchdogs());
+    network = new SimNetwork(endpoints.count(!name.isEmpty()), parameters, random.split());
     checks = new Checks(this);
-    builds = new SimBuilds(this, firstLinkEndpoint);
+    recovery = new RecoveryChecks(this, prefix);
+    builds = new SimBuilds(this, endpoints.ofLink(0));
     for (int id = 0; id < nodeCount; id++) {
       SimRandom ofNode = random.split();
       SimDisk disk = new SimDisk(newHost(), ofNode.split());
       processes.add(new SimNode(this, id, id, disk, ofNode));
     }
-    watchdogs.add(new SimWatchdog(this, 0, nodeCount, random.split()));
+    watchdogs.add(new SimWatchdog(this, 0, endpoints.ofWatchdog(0), random.split()));
     // Queries and names expect one history, which a recovery run does not have.
     boolean isLossless = !options.kind().isLossy();
     clients = new ClientProcess[parameters.clients()];
@@ -155,14 +147,14 @@ public final class SimRun {
       boolean isNamed = isLossless && i == 0 && seed % ONE_WITH_A_NAME == SEED_WITH_A_NAME;
       clients[i] =
           new ClientProcess(
-              this, i + 1, nodeCount + 1 + i, isAsking || isNamed, isNamed, random.split());
+              this, i + 1, endpoints.ofClient(i), isAsking || isNamed, isNamed, random.split());
     }
     faults = new FaultPlan(this, random.split());
     liveness = new SimLiveness(this, random.split());
     others = random.split();
     for (int i = 1; i < options.allWatchdogs(); i++) {
       SimRandom ofWatchdog = new SimRandom(Mix.of(seed, i));
-      watchdogs.add(new SimWatchdog(this, i, maxEndpoints() + i - 1, ofWatchdog));
+      watchdogs.add(new SimWatchdog(this, i, endpoints.ofWatchdog(i), ofWatchdog));
     }
     hasObserver = seed % ONE_WITH_AN_OBSERVER == 1;
     if (hasObserver) {
@@ -187,17 +179,14 @@ public final class SimRun {
    * @param disk a directory from {@link #newDisk} or {@link SimDisk#copy}.
    */
   public SimNode startAnother(int nodeId, SimDisk disk) {
-    int endpoint = endpoints() + processes.size() - parameters.nodes();
-    if (endpoint >= maxEndpoints()) {
-      throw new IllegalStateException("more than " + MAX_EXTRA_PROCESSES + " other processes");
-    }
+    int endpoint = endpoints.ofProcess(processes.size());
     SimNode process = new SimNode(this, nodeId, endpoint, disk, others.split());
     processes.add(process);
     return process;
   }
 
   public boolean hasRoomForAnother() {
-    return endpoints() + processes.size() - parameters.nodes() < maxEndpoints();
+    return endpoints.hasProcess(processes.size());
   }
 
   /** Applies a power failure to all other processes on the same host. */
@@ -234,49 +223,24 @@ public final class SimRun {
     faultPhaseNs = nowNs();
   }
 
+  public RecoveryChecks recovery() {
+    return recovery;
+  }
+
   /** Removes all faults, waits for the recovery, and makes the final checks. */
   public void heal() {
     faults.heal();
-    requireHealed();
-  }
-
-  void requireHealed() {
-    requireRecovery();
-    checkTime();
+    recovery.requireHealed();
   }
 
   /** Waits until every process has caught up, and checks what the nodes have stored. */
   public void requireRecovery() {
-    BooleanSupplier isRecovered = () -> checks.hasRecovered() && builds.hasRecovered();
-    long received = receivedOutputs();
-    while (!await(isRecovered, LIVENESS_NS)) {
-      // Tiny capacities and long outputs slow a lagging subscriber, but must never stop it.
-      if (parameters.sizes().hasUsualOutputs()
-          || !checks.hasRecoveredButForSubscribers()
-          || receivedOutputs() <= received) {
-        throw notRecovered();
-      }
-      received = receivedOutputs();
-    }
-    checks.atEnd();
-    processes.stream().filter(SimNode::isUp).forEach(node -> StorageChecks.atEnd(this, node));
-    processes.stream().filter(SimNode::isUp).forEach(closedSessions::check);
+    recovery.requireRecovery();
   }
 
   /** Runs until a condition is true, and fails the run if that takes too long. */
   public void require(BooleanSupplier condition) {
-    if (!await(condition, LIVENESS_NS)) {
-      throw notRecovered();
-    }
-  }
-
-  private Violation notRecovered() {
-    checks.atEnd();
-    return new Violation("all-is-well-again", prefix + checks.describeState() + builds);
-  }
-
-  private long receivedOutputs() {
-    return Arrays.stream(clients).mapToLong(client -> client.subscriber().number()).sum();
+    recovery.require(condition);
   }
 
   /** Runs until a condition is true. Returns false if the timeout passes first. */
@@ -371,18 +335,6 @@ public final class SimRun {
     return Map.copyOf(counts);
   }
 
-  /**
-   * Checks that every node has the correct time. Call this after the network is repaired, when the
-   * correct clocks have outvoted any wrong clock.
-   */
-  private void checkTime() {
-    for (SimNode node : processes) {
-      if (node.isUp()) {
-        history.onTime(node.name(), node.clocks().nanoTime() - SimClock.trueNs(node.localNs()));
-      }
-    }
-  }
-
   void step() {
     long nowNs = nowNs();
     if (nextFaultNs() <= nowNs) {
@@ -451,7 +403,7 @@ public final class SimRun {
   /** Returns the client or the link that owns a response channel. */
   AnswerReceiver receiver(String channel) {
     int index = Integer.parseInt(channel.substring(0, channel.indexOf(':')));
-    return index >= firstLinkEndpoint ? outgoingLink.receiver(index) : clients[index - 1];
+    return index >= endpoints.ofLink(0) ? outgoingLink.receiver(index) : clients[index - 1];
   }
 
   public long nowNs() {
@@ -569,14 +521,6 @@ public final class SimRun {
     return Optional.ofNullable(outgoingLink);
   }
 
-  /**
-   * Returns the endpoint in this cluster's network at which a process of the other cluster
-   * subscribes.
-   */
-  int linkEndpoint(int processIndex) {
-    return firstLinkEndpoint + processIndex;
-  }
-
   public ClientProcess[] clients() {
     return clients;
   }
@@ -585,17 +529,7 @@ public final class SimRun {
     return faults;
   }
 
-  boolean isClient(int endpoint) {
-    return (endpoint > parameters.nodes() && endpoint < endpoints())
-        || endpoint >= firstLinkEndpoint;
-  }
-
-  int endpoints() {
-    return parameters.nodes() + 1 + parameters.clients();
-  }
-
-  /** Returns the number of endpoints, including those reserved for additional processes. */
-  int maxEndpoints() {
-    return endpoints() + MAX_EXTRA_PROCESSES;
+  Endpoints endpoints() {
+    return endpoints;
   }
 }

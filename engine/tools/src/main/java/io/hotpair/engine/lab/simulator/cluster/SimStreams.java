@@ -1,6 +1,9 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
+import io.hotpair.engine.lab.simulator.base.Mix;
+import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.network.Frame;
+import io.hotpair.engine.lab.simulator.network.FrameEdits;
 import io.hotpair.engine.lab.simulator.network.SimSink;
 import io.hotpair.engine.lab.simulator.network.StreamType;
 import io.hotpair.transport.frame.ClusterId;
@@ -45,6 +48,7 @@ public final class SimStreams implements NodeStreams {
   private final Predicate<Frame> receiver = this::receive;
   private final Recipients recipients;
   private boolean isReceivingClients = true;
+  private long lastSentInBatch;
 
   SimStreams(SimRun sim, SimNode node, ClusterId cluster, NodeHandlers handlers) {
     this.sim = sim;
@@ -111,7 +115,7 @@ public final class SimStreams implements NodeStreams {
       return SendResult.BACK_PRESSURED;
     }
     node.points().pass();
-    if (sim.faults().isBackPressured(node.id())) {
+    if (sim.faults().isBackPressured(node.id()) || isRefusedInsideRun(frame)) {
       return SendResult.BACK_PRESSURED;
     }
     DurabilityChecks.onSending(sim, node, frame);
@@ -119,6 +123,24 @@ public final class SimStreams implements NodeStreams {
         frame.stream() == StreamType.CATCH_UP ? "catch-up batches" : "record batches", frame);
     sim.faults().splits().send(node, frame);
     return SendResult.SENT;
+  }
+
+  /**
+   * Even a healthy publication refuses a frame at the end of a term. That matters most between two
+   * parts of a run, where chance would seldom put it.
+   */
+  private boolean isRefusedInsideRun(Frame frame) {
+    if (frame.stream() != StreamType.RECORDS) {
+      return false;
+    }
+    boolean isRefused =
+        Mix.of(sim.seed(), lastSentInBatch) % 2 == 0
+            && BatchSplits.isInsideRun(node, lastSentInBatch);
+    lastSentInBatch = isRefused ? 0 : FrameEdits.lastInBatch(frame);
+    if (isRefused) {
+      sim.reach(Situation.BACK_PRESSURE_INSIDE_BATCH);
+    }
+    return isRefused;
   }
 
   @Override

@@ -68,7 +68,7 @@ public final class SimSystem {
   /** Removes all faults, and waits for the recovery of both clusters and of the links. */
   public void heal() {
     clusters.forEach(cluster -> cluster.faults().heal());
-    clusters.forEach(SimRun::requireHealed);
+    clusters.forEach(cluster -> cluster.recovery().requireHealed());
     requireDelivery();
   }
 

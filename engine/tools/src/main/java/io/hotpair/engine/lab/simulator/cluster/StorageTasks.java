@@ -77,6 +77,7 @@ final class StorageTasks {
   private ReplicatedService newService() {
     ReplicatedService service = node.newService();
     if (node.isOnSnapshotThread()) {
+      node.services().replays().onSnapshotInstance();
       proofs.observe((SimService) (service instanceof CombinedService both ? both.own() : service));
     }
     return service;

@@ -31,6 +31,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class Visitors implements SessionListener {
   private static final int OWNER = 9;
   private static final int SUBSCRIBERS = 4;
+
+  /** Further subscribers, which seek forward whenever they have received outputs. */
+  private static final int SEEKERS = 2;
+
   private static final int POLL_LIMIT = 64;
   private static final long IDLE_NS = 600_000_000;
 
@@ -70,8 +74,8 @@ final class Visitors implements SessionListener {
     this.connect = connect;
     this.random = random;
     logIn();
-    for (int i = 0; i < SUBSCRIBERS && sim.parameters().deployment().hasOutputs(); i++) {
-      readers.add(new Reader());
+    for (int i = 0; i < SUBSCRIBERS + SEEKERS && sim.parameters().deployment().hasOutputs(); i++) {
+      readers.add(new Reader(i >= SUBSCRIBERS));
     }
   }
 
@@ -85,7 +89,8 @@ final class Visitors implements SessionListener {
             SessionOptions.NO_OBSERVER,
             true,
             sim.parameters().sessionTimeoutNs(),
-            ClientProcess.TIMINGS);
+            ClientProcess.TIMINGS,
+            sim.capacities());
     session = new ClientSession(options, wire, sim::nowNs, this::newSessionId, this, id -> null);
   }
 
@@ -241,8 +246,13 @@ final class Visitors implements SessionListener {
             .replicated()
             .outputStreams()
             .lastNumber(-1);
+    private final boolean isSeeking;
     private long sleepsUntilNs;
     private boolean isDone;
+
+    Reader(boolean isSeeking) {
+      this.isSeeking = isSeeking;
+    }
 
     private void onReply(Reply reply) {
       subscriber.onReply(reply, sim.nowNs());
@@ -253,10 +263,14 @@ final class Visitors implements SessionListener {
       if (isDone || sim.nowNs() < sleepsUntilNs) {
         return;
       }
+      long before = consumer.number();
       port.poll(1 + random.below(POLL_LIMIT));
       subscriber.onTime(sim.nowNs());
       if (random.happens(0.002)) {
         sleepsUntilNs = sim.nowNs() + READER_PAUSE_NS;
+      }
+      if (isSeeking && consumer.number() > before && consumer.number() + 1 < wanted) {
+        consumer.skipTo(random.between(consumer.number() + 1, wanted - 1));
       }
       if (consumer.number() >= wanted) {
         isDone = true;

@@ -30,6 +30,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class Workload implements SessionListener {
   private static final double RELEASE = 0.004;
 
+  /** The share of queries that several callers ask at once. */
+  private static final double QUERY_BURST = 0.15;
+
+  private static final int LONGEST_QUERY_BURST = 12;
+
   /** An operation, and the highest sequence that any client had received before it was offered. */
   private record Request(DirectBuffer bytes, long after, long offeredNs) {}
 
@@ -61,7 +66,13 @@ final class Workload implements SessionListener {
 
   private long nextOfferNs;
   private long lastAnsweredOfferNs = -1;
+
+  /** The query that no node has answered yet, or null. */
   private Query query;
+
+  /** The query of which copies may still be in flight, or null. */
+  private Query asked;
+
   private long seenCount;
   private long nextQueryNs;
   private boolean isUnlimited;
@@ -99,6 +110,7 @@ final class Workload implements SessionListener {
   /** Prepares for a new session, and returns its name, or null if the client is anonymous. */
   SessionName begin(boolean isNewProcess) {
     query = null;
+    asked = null;
     seenCount = 0;
     offered = 0;
     if (!isNamed) {
@@ -143,6 +155,7 @@ final class Workload implements SessionListener {
   /** Submits what is due. With {@code isStopped}, only repeats earlier requests. */
   void submit(ClientSession session, boolean isStopped) {
     long nowNs = sim.nowNs();
+    asked = session.requests().queriesInFlight() == 0 ? null : asked;
     if (isNamed && !isStopped && isIdle() && random.happens(RELEASE)) {
       release(session);
       return;
@@ -153,7 +166,7 @@ final class Workload implements SessionListener {
     if (nowNs >= nextOfferNs) {
       offerSome(session, isStopped);
     }
-    if (isAsking && nowNs >= nextQueryNs && session.requests().queriesInFlight() == 0) {
+    if (isAsking && nowNs >= nextQueryNs && asked == null) {
       nextQueryNs = nowNs + random.about(sim.parameters().thinkNs());
       if (query == null && !isStopped) {
         boolean isLinearizable = random.happens(0.5);
@@ -164,9 +177,18 @@ final class Workload implements SessionListener {
                 !random.happens(0.05));
       }
       if (query != null) { // a query is refused, and repeated here, until all nodes support it
-        int length = query.isValid() ? 0 : 1 + random.below(SimService.INVALID_QUERIES);
-        session.query(new UnsafeBuffer(new byte[length]), 0, length, query.mode());
+        ask(session);
       }
+    }
+  }
+
+  /** A burst can fill the window of queries, and a node's queue of back-pressured messages. */
+  private void ask(ClientSession session) {
+    asked = query;
+    long copies = random.happens(QUERY_BURST) ? random.scaled(2, LONGEST_QUERY_BURST) : 1;
+    for (int i = 0; i < copies; i++) {
+      int length = asked.isValid() ? 0 : 1 + random.below(SimService.INVALID_QUERIES);
+      session.query(new UnsafeBuffer(new byte[length]), 0, length, asked.mode());
     }
   }
 
@@ -303,7 +325,7 @@ final class Workload implements SessionListener {
   @Override
   public void onQueryAnswer(
       long number, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
-    if (!query.isValid()) {
+    if (!asked.isValid()) {
       throw violation("misuse-is-refused", "receives an answer to an invalid query");
     }
     String sender = isNamed ? previous.name() : "";
@@ -311,10 +333,10 @@ final class Workload implements SessionListener {
       throw violation("queries-have-their-sender", "is not answered as '" + sender + "'");
     }
     long count = buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN);
-    if (count < query.leastCount()) {
+    if (count < asked.leastCount()) {
       throw violation(
-          query.mode().isSequenced() ? "linearizable" : "reads-its-writes",
-          "reads " + count + " operations, but " + query.leastCount() + " were answered before");
+          asked.mode().isSequenced() ? "linearizable" : "reads-its-writes",
+          "reads " + count + " operations, but " + asked.leastCount() + " were answered before");
     }
     query = null;
     onCount(count);
@@ -333,7 +355,11 @@ final class Workload implements SessionListener {
 
   @Override
   public void onQueryRefused(long number, String reason) {
-    query = query.isValid() ? query : null;
+    if (!asked.isValid()) {
+      query = null;
+    } else if (reason.contains("has already failed")) {
+      throw violation("answers", "is refused a valid query: " + reason);
+    }
   }
 
   private void onCount(long count) {
@@ -393,7 +419,7 @@ final class Workload implements SessionListener {
   }
 
   boolean isIdle() {
-    return requests.isEmpty() && query == null && extra == 0;
+    return requests.isEmpty() && query == null && asked == null && extra == 0;
   }
 
   @Override

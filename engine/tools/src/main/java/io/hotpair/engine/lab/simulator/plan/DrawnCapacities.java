@@ -33,7 +33,7 @@ public final class DrawnCapacities {
   }
 
   /** Tiny values hide each other, so their share differs between runs. */
-  static DrawnCapacities draw(SimRandom random) {
+  static DrawnCapacities draw(boolean leaksNames, SimRandom random) {
     double tinyShare = random.between(0.2, 0.8);
     if (random.happens(UNCHANGED)) {
       return PRODUCTION;
@@ -46,6 +46,9 @@ public final class DrawnCapacities {
       } else if (random.happens(0.3)) {
         values.put(capacity, tiny.draw(capacity.production(), random));
       }
+    }
+    if (leaksNames) {
+      values.remove(Capacity.SESSION_NAMES);
     }
     DrawnCapacities drawn = new DrawnCapacities(values);
     long halfSlab = drawn.of(Capacity.PACK_SLAB_BYTES) / 2;
@@ -75,17 +78,22 @@ public final class DrawnCapacities {
       case REQUESTS_INDEXED_PER_CALL -> range(1, 16);
       case DRAINED_PER_CYCLE -> range(1, 8);
       case TRIMMED_PER_CYCLE -> range(1, 8);
+      case RELAY_DELAY_NS -> range(2 * MS, 8 * MS);
       case RELAY_SCAN -> range(2, 16);
       case RELAYED_PER_CYCLE -> range(1, 8);
       case RELAYED_OPENINGS -> range(1, 2);
       case ANSWER_ACK_BYTES -> powersOfTwo(256, 256);
       case REFUSED_MESSAGES -> range(1, 1);
+      case REFUSED_KEEP_NS -> range(MS / 10, 2 * MS);
+      case QUERY_WINDOW -> powersOfTwo(2, 8);
       case REFUSED_CLIENTS -> range(1, 1);
       case NOTIFIED_CLIENTS -> range(1, 1);
       case RESENT_PER_POLL -> range(2, 16);
       case REPLY_CACHE_BYTES -> range(64, 1024);
       case REPLY_BUDGET_BYTES -> range(1024, 8192);
       case CLOSED_SESSIONS -> powersOfTwo(2, 4);
+      // The clients use three names, and abandon one if they crash while they release it.
+      case SESSION_NAMES -> range(6, 10);
       case SNAPSHOT_IDS_PER_FRAME -> range(1, 3);
       case MARK_INTERVAL -> powersOfTwo(8, 32);
       case CATCH_UP_FRAMES_PER_CYCLE -> range(2, 8);
@@ -95,6 +103,7 @@ public final class DrawnCapacities {
       case SNAPSHOT_CHUNKS_PER_CYCLE -> range(1, 3);
       case SNAPSHOT_IDLE_NS -> range(MS, 50 * MS);
       case SNAPSHOT_WINDOW_BYTES -> range(256, 8000);
+      case SNAPSHOT_BYTES_PER_RECORD -> range(8, 256);
       case OUTPUT_WINDOW -> range(16, 64);
       case INSTALL_STEPS -> range(1, 8);
       case SNAPSHOT_FSYNC_BYTES -> range(256, 8000);
@@ -102,6 +111,7 @@ public final class DrawnCapacities {
       case OUTPUT_PACK_BYTES -> range(32, 600);
       case PACK_SLAB_BYTES -> powersOfTwo(2048, 4096);
       case OUTPUTS_PER_CYCLE -> range(1, 16);
+      case SUBSCRIBER_SILENCE_NS -> range(1_100 * MS, 1_300 * MS);
       case OUTPUTS_FROM_PACKS -> range(2, 64);
       case LAGGING_READS_PER_TURN -> range(32, 128);
       case LAGGING_SINGLE_READS -> range(1, 8);

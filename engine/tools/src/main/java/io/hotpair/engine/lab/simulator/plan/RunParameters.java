@@ -83,6 +83,7 @@ public final class RunParameters {
   private final StorageParameters storage;
   private final Deployment deployment;
   private final Sizes sizes;
+  private final Intervals intervals;
 
   /**
    * The latency of messages, and how often a message is lost, duplicated or delayed by
@@ -173,7 +174,8 @@ public final class RunParameters {
     ackHoldNs = random.happens(0.5) ? random.scaled(MS / 10, 5 * MS) : 0;
     Deployment owners = Deployment.draw(has(Fault.SECOND_PROCESS), isLinked, random.split());
     deployment = isScripted || isFocused ? Deployment.USUAL : owners;
-    Sizes drawnSizes = Sizes.draw(isScripted, isLinked, random.split());
+    boolean leaksNames = isScripted || has(Fault.API_MISUSE);
+    Sizes drawnSizes = Sizes.draw(isScripted, isLinked, leaksNames, random.split());
     sizes = stress == null ? drawnSizes : Sizes.USUAL;
     StorageParameters drawnStorage =
         StorageParameters.draw(
@@ -192,6 +194,7 @@ public final class RunParameters {
         isInjected.test(InjectedBug.OVERLAP_FSYNCS_WITH_A_MAPPED_STANDBY)
             || (stress == null && durability == Durability.FORCED && random.happens(0.3));
     mappedId = isMixed ? random.below(nodes) : -1;
+    intervals = stress == null ? Intervals.draw(random) : Intervals.USUAL;
   }
 
   /** The last two nodes and the last watchdog are in the second site. */
@@ -205,9 +208,15 @@ public final class RunParameters {
     return new Sites(List.of(new Site("east", east), new Site("west", west)));
   }
 
-  /** Every real cluster prunes its logs sooner or later, so most runs should. */
+  /**
+   * Every real cluster prunes its logs, closes sessions and meets back pressure, so most runs
+   * should.
+   */
   private static double shareOf(Fault fault, double share) {
-    return fault == Fault.SHORT_RETENTION ? Math.max(share, 0.6) : share;
+    return switch (fault) {
+      case SHORT_RETENTION, CLIENT_CLOSE, BACK_PRESSURE -> Math.max(share, 0.6);
+      default -> share;
+    };
   }
 
   private void draw(
@@ -256,12 +265,12 @@ public final class RunParameters {
 
   public ProtocolSettings protocolSettings() {
     return new ProtocolSettings(
-        4 * MS,
-        5 * MS,
+        intervals.requestNs(),
+        intervals.askNs(),
         new PeerTimeouts(60 * MS, 60 * MS, 10 * MS),
         sizes.pipeline().admitLag(),
-        20 * MS,
-        200 * MS,
+        intervals.settleNs(),
+        intervals.watchdogSilenceNs(),
         new Probation.Limits(400 * MS, 8 * MS));
   }
 
@@ -270,7 +279,7 @@ public final class RunParameters {
         CLUSTER_NAME,
         IntStream.range(0, nodes).boxed().toList(),
         HEARTBEAT_NS,
-        new RegistrationTimings(5 * MS, 10 * MS, 15 * MS, DISCOVERY_NS));
+        new RegistrationTimings(intervals.registrationRetryNs(), 10 * MS, 15 * MS, DISCOVERY_NS));
   }
 
   public WatchdogTimings watchdogTimings() {
@@ -285,9 +294,9 @@ public final class RunParameters {
         .startPatienceNs(100 * MS)
         .penaltyDecayNs(200 * MS)
         .progressTimeoutNs(progressTimeoutNs)
-        .tellIntervalNs(3 * MS)
+        .tellIntervalNs(intervals.tellNs())
         .keepAliveIntervalNs(15 * MS)
-        .noteIntervalNs(10 * MS)
+        .noteIntervalNs(intervals.noteNs())
         .takeoverPatienceNs(TAKEOVER_TIMEOUT_NS);
   }
 
@@ -356,7 +365,7 @@ public final class RunParameters {
     return String.format(
         Locale.ROOT,
         "%d nodes, %d clients, %s, %s, faults %s, safety phase %d ms, steps of %d us, latency %d + %d"
-            + " us, loss %.3f, faults last %d ms, down for %d ms, an operation every %.1f ms%s, %s",
+            + " us, loss %.3f, faults last %d ms, down for %d ms, an operation every %.1f ms%s, %s, %s",
         nodes,
         clients,
         mappedId < 0 ? durability : durability + " except node " + mappedId,
@@ -373,6 +382,7 @@ public final class RunParameters {
         sessionTimeoutNs < 10_000 * MS
             ? ", sessions time out after " + sessionTimeoutNs / MS + " ms"
             : "",
-        sizes);
+        sizes,
+        intervals);
   }
 }

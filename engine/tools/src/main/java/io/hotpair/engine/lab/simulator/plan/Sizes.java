@@ -60,8 +60,9 @@ public record Sizes(
    *
    * @param isScripted whether the run waits for joining replicas under load.
    * @param isLinked whether a link must find some outputs too long for an operation.
+   * @param leaksNames whether clients may abandon more names than a small table holds.
    */
-  static Sizes draw(boolean isScripted, boolean isLinked, SimRandom random) {
+  static Sizes draw(boolean isScripted, boolean isLinked, boolean leaksNames, SimRandom random) {
     boolean hasLongOperations = random.happens(0.15) && !isLinked;
     int operationLimit = USUAL_OPERATION_LIMIT * (hasLongOperations ? 4 : 1);
     int window =
@@ -69,7 +70,7 @@ public record Sizes(
             ? powerOfTwo(4, USUAL_WINDOW, random)
             : powerOfTwo(32, 128, random);
     return new Sizes(
-        DrawnCapacities.draw(random.split()),
+        DrawnCapacities.draw(leaksNames, random.split()),
         new ClusterConfiguration(operationLimit, window, random.between(2, 16)),
         new Pipeline(
             random.happens(0.7) ? 64 : powerOfTwo(128, 512, random),

@@ -4,6 +4,7 @@ import io.hotpair.engine.lab.simulator.base.SimRandom;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.cluster.ChangedService;
 import io.hotpair.engine.lab.simulator.cluster.ClientProcess;
+import io.hotpair.engine.lab.simulator.cluster.FullNameTable;
 import io.hotpair.engine.lab.simulator.cluster.SimNode;
 import io.hotpair.engine.lab.simulator.cluster.SimRun;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
@@ -40,6 +41,7 @@ public final class LateIncidents {
       case 7, 8 -> loseLastMember();
       case 9, 10 -> StandingBacklog.run(sim, random);
       case 11, 12, 13 -> CrampedJoin.run(sim, random);
+      case 14, 15, 16, 17, 18 -> FullNameTable.run(sim, random);
       case 27, 28, 29 -> ChangedService.run(sim, random);
       default -> {
         if (sim.parameters().deployment().isVolumeSingle()) {

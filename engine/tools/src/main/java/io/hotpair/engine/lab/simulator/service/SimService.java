@@ -27,7 +27,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class SimService implements ReplicatedService {
   /**
-   * The service never closes a session with this name, so its loss is always the cluster's fault.
+   * The service never closes a session whose name begins like this, so its loss is always the
+   * cluster's fault.
    */
   public static final String NEVER_CLOSED = "visitor";
 
@@ -462,7 +463,7 @@ public final class SimService implements ReplicatedService {
   public void onSessionNamed(long sessionId, String name, long nowNs) {
     time(nowNs);
     addSender(sessionId);
-    if (hash % CLOSING_ONE_IN == 1 && !name.equals(NEVER_CLOSED)) {
+    if (hash % CLOSING_ONE_IN == 1 && !name.startsWith(NEVER_CLOSED)) {
       context.closeSession(sessionId);
     }
   }
