@@ -295,7 +295,8 @@ public final class SimDisk {
 
   /** Starts a new segment after the last record. */
   void roll() {
-    segmentStarts.removeIf(start -> start <= first || start > last());
+    segmentStarts.headSet(first, true).clear();
+    segmentStarts.tailSet(last(), false).clear();
     segmentStarts.add(last() + 1);
   }
 
