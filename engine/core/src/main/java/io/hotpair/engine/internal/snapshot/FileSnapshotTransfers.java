@@ -78,10 +78,13 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
 
   @Override
   public Served served(long leastSequence, long preferredSequence) {
-    wantedSequence = preferredSequence;
     ServedFile now = served;
     boolean isSuitable = now != null && !now.wasSent() && now.sequence() >= leastSequence;
-    return isSuitable && now.tryAcquire() ? now : null;
+    boolean isAcquired = isSuitable && now.tryAcquire();
+    // The replica gives up its partial file for this one. If its former choice were opened next,
+    // each pause in the transfer would make it start over with the other file.
+    wantedSequence = isAcquired ? now.sequence() : preferredSequence;
+    return isAcquired ? now : null;
   }
 
   @Override

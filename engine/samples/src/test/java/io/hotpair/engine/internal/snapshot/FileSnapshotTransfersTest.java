@@ -189,6 +189,17 @@ class FileSnapshotTransfersTest {
   }
 
   @Test
+  void shouldKeepServingTheSnapshotThatHasReplacedAPartialFile() {
+    served(50, 0).release();
+    SnapshotTransfers.Served replacement = from.served(50, 100);
+    assertEquals(200, replacement.sequence());
+    replacement.release();
+    from.work();
+
+    assertEquals(200, from.served(50, 200).sequence());
+  }
+
+  @Test
   void shouldFetchOnlyTheEndOfACompleteSnapshotAfterARestart() {
     SnapshotTransfers.Served snapshot = served(50, 0);
     try (FileSnapshotTransfers to = transfers(store, service())) {
