@@ -192,7 +192,7 @@ public final class FaultPlan {
       case CORRUPTION -> Corruption.inject(sim, node, random);
       case IDLE -> {
         if (!isIdle() && random.happens(0.3)) {
-          idleUntilNs = sim.nowNs() + 3 * lasting();
+          idleFor(3 * lasting());
         }
       }
       case LOW_DISK -> fillDisk(node);
@@ -426,6 +426,11 @@ public final class FaultPlan {
   /** Returns whether new faults may still begin. */
   boolean isInjecting() {
     return isInjecting;
+  }
+
+  /** Keeps the clients from submitting new operations, while faults are injected. */
+  void idleFor(long durationNs) {
+    idleUntilNs = sim.nowNs() + durationNs;
   }
 
   /** Returns whether the clients submit no new operations now. */

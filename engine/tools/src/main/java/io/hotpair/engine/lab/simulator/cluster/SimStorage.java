@@ -218,6 +218,11 @@ final class SimStorage implements StoragePort {
     @Override
     public void onPruning(long upTo) {
       proofs.onPruning("prunes its journal");
+      long heldFrom = node.pipeline().heldFrom();
+      long holdRecords = sim.parameters().storage().snapshots().holdRecords();
+      if (upTo >= heldFrom && disk.last() - heldFrom > holdRecords) {
+        sim.recovery().onHoldExceeded();
+      }
       sim.checks().afterStep(node); // the history must see each committed record
     }
 
