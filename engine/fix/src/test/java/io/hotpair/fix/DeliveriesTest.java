@@ -245,5 +245,60 @@ class DeliveriesTest {
     later.again(1, 0);
     assertEquals(1, notices.size());
     assertContains(notices.get(0), "FIX_UNEXPECTED_RESET: ALICE");
+    connect(5, SessionHistory.UNKNOWN).resumeAt(1);
+    assertEquals(2, notices.size());
+  }
+
+  @Test
+  void shouldFillTheGapOfAnExpiredLogonResponseAfterAReset() throws IOException {
+    texts.addAll(List.of("35=A|", "35=A|", "35=8|37=1|"));
+    Deliveries deliveries =
+        connect(2, new SessionHistory(new Numbering(2, 0, 0, 0), 0, 0, 0, 0, 0, KeptMessages.NONE));
+    follow(deliveries);
+    sent();
+    expired = 2;
+    deliveries.again(1, 0);
+    follow(deliveries);
+    assertEquals(List.of("35=4|34=1|36=2", "35=8|34=2|37=1"), sentBriefly());
+  }
+
+  /** Outputs 2 to 5 are the four messages since a reset. A loss follows, and a jump to 100. */
+  private Deliveries connectAfterALoss() {
+    texts.addAll(List.of("35=A|", "35=3|", "35=8|37=carried|", "35=A|", "35=8|37=kept|"));
+    texts.addAll(List.of("35=5|", "35=3|", "35=A|", "35=B|"));
+    KeptMessages kept = KeptMessages.before(6, new Numbering(4, 2, 2, 0));
+    return connect(8, new SessionHistory(new Numbering(8, 6, 2, 0, 100), 0, 0, 7, 7, 0, kept));
+  }
+
+  @Test
+  void shouldResumeWithTheLastKeptMessageAfterTheLogonResponse() throws IOException {
+    Deliveries deliveries = connectAfterALoss();
+    deliveries.resumeAt(4);
+    follow(deliveries);
+    assertEquals(
+        List.of(
+            "35=A|34=100",
+            "35=8|34=4|97=Y|37=kept",
+            "35=4|34=5|36=101",
+            "35=4|34=101|36=102",
+            "35=3|34=102",
+            "35=B|34=103"),
+        sentBriefly());
+  }
+
+  @Test
+  void shouldResendKeptMessagesWithoutOldRejectionsAndLogTheNewsOnce() throws IOException {
+    Deliveries deliveries = connectAfterALoss();
+    follow(deliveries);
+    sent();
+    assertEquals(1, notices.size());
+    deliveries.again(2, 4);
+    deliveries.again(103, 0);
+    follow(deliveries);
+    assertEquals(
+        List.of(
+            "35=4|34=2|36=3", "35=8|34=3|97=Y|37=carried", "35=8|34=4|97=Y|37=kept", "35=B|34=103"),
+        sentBriefly());
+    assertEquals(List.of(FixNotices.historyLost("ALICE")), notices);
   }
 }

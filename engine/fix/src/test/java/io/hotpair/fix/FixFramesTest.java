@@ -1,6 +1,8 @@
 package io.hotpair.fix;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -33,9 +35,10 @@ class FixFramesTest {
       for (int read = 0; read < length; ) {
         read += frames.read(channel);
         while (frames.hasNext()) {
+          assertTrue(frames.isFix44());
           String text =
               frames.buffer().getStringWithoutLengthAscii(frames.offset(), frames.length());
-          found.add(text.replace('\1', '|'));
+          found.add(text.replace('\1', '|') + (frames.isCut() ? "..." : ""));
           frames.take();
         }
       }
@@ -83,5 +86,28 @@ class FixFramesTest {
   void shouldNotWaitForEverForALengthThatIsTooLong() throws IOException {
     String wrong = FIRST.replace("\0019=10", "\0019=60");
     assertEquals(List.of("35=0|34=2|", "35=0|34=2|"), found(wrong + SECOND + SECOND, 7));
+  }
+
+  @Test
+  void shouldSkipNoByteBetweenCompleteMessages() throws IOException {
+    FixFrames frames = new FixFrames();
+    byte[] bytes = (FIRST + SECOND).getBytes(StandardCharsets.ISO_8859_1);
+    frames.read(Channels.newChannel(new ByteArrayInputStream(bytes)));
+    assertTrue(frames.hasNext());
+    frames.take();
+    assertTrue(frames.hasNext());
+    assertFalse(frames.hasSkippedBytes());
+  }
+
+  @Test
+  void shouldReadOnlyTheStartOfAMessageAboveTheLimit() throws IOException {
+    String start = "35=D|110=1|58=";
+    String text = start + "x".repeat(FixFrames.MAX_BODY_LENGTH - start.length() - 1);
+    int almostAll = "8=FIX.4.4|9=16385|".length() + FixFrames.MAX_BODY_LENGTH - 2;
+    for (int piece : new int[] {5000, almostAll}) {
+      assertEquals(List.of(text + "|", "35=0|34=2|"), found(framed(text + "|") + SECOND, piece));
+      assertEquals(
+          List.of(text + "y...", "35=0|34=2|"), found(framed(text + "y|") + SECOND, piece));
+    }
   }
 }

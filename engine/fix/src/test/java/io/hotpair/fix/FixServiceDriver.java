@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -181,14 +182,19 @@ final class FixServiceDriver implements AnswerOutput {
 
   /** Returns a copy that is restored from a snapshot. */
   FixServiceDriver restored() {
+    return restoredInto(new FixServiceDriver(), frame -> {});
+  }
+
+  /** Replaces another driver's state with a snapshot, whose frames the caller may change. */
+  FixServiceDriver restoredInto(FixServiceDriver restored, Consumer<byte[]> onFrame) {
     ArrayDeque<byte[]> frames = new ArrayDeque<>();
     state.writeSnapshot(
         (buffer, offset, length) -> {
           byte[] frame = new byte[length];
           buffer.getBytes(offset, frame);
+          onFrame.accept(frame);
           frames.add(frame);
         });
-    FixServiceDriver restored = new FixServiceDriver();
     restored.state.readSnapshot(
         handler -> {
           byte[] frame = frames.poll();

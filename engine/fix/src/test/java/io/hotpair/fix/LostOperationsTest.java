@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.fix.FixOperation.Kind;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -86,7 +87,8 @@ class LostOperationsTest {
   void shouldRejectAResentOrderByItsNumberIfItsTimeIsAfterTheLogon() {
     String sent = served.time(30);
     served = served.afterLosing(served);
-    alice = served.logOn("ALICE", Kind.LOGON, 3);
+    served.logOn("ALICE", Kind.LOGON, 3);
+    alice = served.logOn("ALICE", Kind.LOGON, 4); // a reconnect must not end the protection
     served.sleep(TimeUnit.SECONDS.toNanos(30));
     String lost = "43=Y|122=" + sent + "|11=lost" + BID + "60=" + sent + "|";
     assertEquals(List.of("150=8|103=8"), select(say('D', lost), 150, 103));
@@ -111,6 +113,78 @@ class LostOperationsTest {
     assertEquals(List.of("150=0"), select(say('D', "43=Y|122=x|11=new" + BID + "60=x|"), 150));
     served.sleep(TimeUnit.DAYS.toNanos(1));
     assertEquals(List.of("150=0"), select(say('D', "97=Y|11=later" + BID + "60=x|"), 150));
+  }
+
+  @Test
+  void shouldAcceptResendsOfOrdersFromTheMillisecondOfTheReturn() {
+    served = served.afterLosing(served);
+    served.sleep(TimeUnit.DAYS.toNanos(1));
+    String sent = served.time(0);
+    comeBack();
+    String terms = BID + "60=" + sent + "|";
+    assertEquals(List.of("150=0"), select(say('D', "43=Y|122=" + sent + "|11=1" + terms), 150));
+    assertEquals(List.of("150=0"), select(say('D', "97=Y|11=2" + terms), 150));
+  }
+
+  @Test
+  void shouldCancelEachDayOrderOnceAndLetLaterOnesExpire() {
+    served.policy = new SessionPolicy(false, true, 120);
+    comeBack();
+    for (int i = 0; i < 10; i++) {
+      say('D', "11=" + i + OFFER);
+    }
+    served = served.afterLosing(served);
+    List<String> said = select(served.take(), 150, 60);
+    assertEquals(
+        Collections.nCopies(10, "150=4|60=" + served.time(0)), said.subList(1, said.size()));
+
+    comeBack();
+    say('D', "11=first" + OFFER);
+    served.sleep(TimeUnit.DAYS.toNanos(1));
+    assertTrue(served.fireTimer());
+    assertEquals(List.of("150=C"), select(served.take(), 150));
+  }
+
+  @Test
+  void shouldTellTwoLossesApartWhileTheClockStandsStill() {
+    say('D', "11=1" + OFFER);
+    served = served.afterLosing(served);
+    long cancel = Long.parseLong(FixText.value(served.take().get(1), 17));
+    comeBack();
+    served.sleep(-TimeUnit.MILLISECONDS.toNanos(1_001));
+    served = served.afterLosing(served);
+
+    List<String> said = comeBack();
+    assertEquals(List.of("35=A", "35=B", "35=1"), select(said, 35));
+    assertContains(said.get(1), "ExecID from " + (cancel + 1) + " to " + (cancel + 1) + " ");
+  }
+
+  @Test
+  void shouldRenumberEachLogonUntilTheCounterpartyConfirms() {
+    served = served.afterLosing(served);
+    alice = served.logOn("ALICE", Kind.LOGON, 2, "108=30|789=50|");
+    assertEquals(50, alice.history().numbering().first());
+    assertTrue(alice.history().kept().exist());
+
+    alice = served.logOn("ALICE", Kind.LOGON, 1, RESET + "789=60|");
+    Numbering proposed = alice.history().numbering();
+    assertEquals(1, proposed.first());
+    assertEquals(KeptMessages.NONE, alice.history().kept());
+
+    List<String> said = served.take();
+    say('0', FixText.select(said.get(said.size() - 1), 112) + "|");
+    assertEquals(proposed, served.logOn("ALICE", Kind.LOGON, 3).history().numbering());
+  }
+
+  @Test
+  void shouldFlagAWaitingReportThatALostLogonMayHaveFetched() {
+    say('D', "11=1" + OFFER);
+    served.offer(Kind.CLOSED, alice.owner(), alice.connection(), "");
+    served.say(served.logOn("BOB", Kind.LOGON, 1), "BOB", 'D', 2, "11=1" + BID + "60=x|");
+    long fill = served.known(alice).lastOutput;
+    served = served.afterLosing(served);
+    comeBack();
+    assertTrue(alice.history().numbering().lastSent() >= fill);
   }
 
   @Test
@@ -163,7 +237,8 @@ class LostOperationsTest {
     served.take();
     served.logOn("BOB", Kind.LOGON, 1);
     assertEquals(List.of("35=A"), select(served.take(), 35));
-    served.logOn("AUDIT", Kind.DROP_COPY_LOGON, 4);
+    SessionHistory audit = served.logOn("AUDIT", Kind.DROP_COPY_LOGON, 4).history();
+    assertEquals(new KeptMessages(Numbering.NEVER_RESET, 1), audit.kept());
     List<String> said = served.take();
     assertEquals(List.of("35=A", "35=2", "35=B|33=3", "35=1"), select(said, 35, 33));
     assertContains(said.get(2), "|148=HISTORY_LOST|", "You get no copy of an earlier report");
@@ -207,7 +282,7 @@ class LostOperationsTest {
     FixServiceDriver newer = served.restored();
 
     served = older.afterLosing(served);
-    assertContains(news(), "ExecID from 1 to");
+    assertContains(news(), "ExecID from 1 to", "operations before 1970-01-01T09:00:01.002Z. ");
     served = newer.afterLosing(served);
     String second = news();
     assertContains(second, "ExecID from 2 to", "withdraws any earlier HISTORY_LOST News. ");

@@ -55,4 +55,13 @@ class NextExpectedTest {
     assertEquals(served.snapshotHash(), restored.snapshotHash());
     assertEquals("", logOn(3, "789=3|").refusal());
   }
+
+  @Test
+  void shouldKnowItsNumberInVersion6AndAfterTheNextUpgrade() {
+    served = FixServiceDriver.ready(6);
+    logOn(1, "789=1|");
+    assertContains(logOn(2, "789=3|").refusal(), "at most 2");
+    served.activate(7);
+    assertContains(logOn(2, "789=3|").refusal(), "at most 2");
+  }
 }

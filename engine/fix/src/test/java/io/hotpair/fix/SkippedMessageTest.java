@@ -44,4 +44,16 @@ class SkippedMessageTest {
     assertEquals(List.of(), service.take());
     assertEquals(2, service.next(alice));
   }
+
+  @ParameterizedTest
+  @CsvSource({"MESSAGE, 3", "TOO_LONG, 3", "MISADDRESSED, 3", "GONE, 2"})
+  void shouldUseUpANumberOnlyForACounterpartysMessage(Kind kind, long next) {
+    FixServiceDriver service = FixServiceDriver.ready(6);
+    LogonAnswer alice = service.logOn("ALICE", Kind.LOGON, 1);
+
+    service.skipNext();
+    service.offer(kind, alice.owner(), alice.connection(), "35=D|49=ALICE|34=2|52=x|" + ORDER);
+
+    assertEquals(next, service.next(alice));
+  }
 }

@@ -46,4 +46,13 @@ class UsedIdsTest {
     assertEquals(List.of(), List.copyOf(ids.all().keySet()));
     assertEquals(at("2026-12-31T22:00:00Z"), ids.dayEndNs());
   }
+
+  @Test
+  void shouldMissIdsOnlyAfterALossOnTheSameDay() {
+    ids.at(at("2026-12-22T10:00:00Z"));
+    ids.onLoss(at("2026-12-21T23:59:59Z"));
+    assertTrue(ids.isComplete());
+    ids.onLoss(at("2026-12-22T00:00:00Z"));
+    assertFalse(ids.isComplete());
+  }
 }

@@ -73,8 +73,8 @@ class CopiedOutputsTest {
     CloseHelper.closeAll(own, copies);
   }
 
-  @Test
-  void shouldReplaceTheOutputsOfAFailedCallbackWhoseLastOneMatches() {
+  /** The own outputs from 15 on are those of a failed callback, and output 17 differs. */
+  private void copyAfterAFailedCallback() {
     for (long number = 1; number <= 20; number++) {
       OutputRecord output = ofOneRecordFrom15(number, number == 17 ? 9 : Long.BYTES);
       own.append(output.encode(), 0, output.recordLength());
@@ -87,8 +87,16 @@ class CopiedOutputsTest {
     }
 
     assertTrue(copy.tryComplete());
-    copy.install(Long.MAX_VALUE, () -> {});
+  }
 
+  @Test
+  void shouldReplaceTheOutputsOfAFailedCallbackWhoseLastOneMatches() {
+    copyAfterAFailedCallback();
+    AtomicLong written = new AtomicLong();
+
+    copy.install(Long.MAX_VALUE, written::incrementAndGet);
+
+    assertEquals(TARGET - 16, written.get());
     assertEquals(1, own.firstSequence());
     try (JournalCursor cursor = own.cursor(17)) {
       assertTrue(cursor.next());
@@ -384,6 +392,31 @@ class CopiedOutputsTest {
 
     beforeOwnCall = (method, arguments) -> {};
     assertInstalledFrom(1);
+  }
+
+  private void failOwnReadAt(long position) {
+    beforeOwnCall =
+        (method, arguments) -> {
+          if (method.equals("cursor") && (long) arguments[0] == position) {
+            throw new JournalException("too many open files");
+          }
+        };
+  }
+
+  @Test
+  void shouldNotTakeATemporaryReadErrorForTheStartOfARecord() {
+    failOwnReadAt(19);
+
+    assertThrows(JournalException.class, () -> beginWithOwn(20, 3));
+  }
+
+  @Test
+  void shouldNotTakeATemporaryReadErrorForADifference() {
+    copyAfterAFailedCallback();
+    failOwnReadAt(16);
+
+    assertThrows(JournalException.class, () -> copy.install(Long.MAX_VALUE, () -> {}));
+    assertEquals(20, own.lastSequence());
   }
 
   @Test

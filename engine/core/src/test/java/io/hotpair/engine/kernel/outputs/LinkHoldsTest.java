@@ -79,6 +79,27 @@ class LinkHoldsTest {
     assertEquals(List.of("executions"), undeclared);
   }
 
+  @Test
+  void shouldBoundTheUndeclaredLinks() {
+    LinkHolds holds = new LinkHolds(List.of(), stream -> {});
+    for (int link = 0; link < 70; link++) {
+      holds.onConfirmation(
+          LinkHolds.newFollowerId("link " + link, 0), new LinkConfirmation(0, 0, 1, 1));
+    }
+    holds.poll(streams, null, null, followerId -> "executions", 0);
+    assertEquals(64, holds.links().size());
+  }
+
+  @Test
+  void shouldSizeItsStepsByTheLagAndNotByTheLog() {
+    publish(1000, 1);
+    for (int i = 0; i < 4; i++) {
+      confirm(1000, 1);
+      publish(1, 1);
+    }
+    assertEquals(2 * 1002 + 1, confirm(1002, 1));
+  }
+
   private static FollowRequest request(long id, long startedNs, long number) {
     return new FollowRequest(id, startedNs, 1, 0, "executions", number, 1, 1, "");
   }

@@ -86,9 +86,10 @@ class OutputLogTest {
 
   @Test
   void shouldReplaceOutputsOnlyOnceTheReplayIsConfirmed() {
-    AtomicLong confirmedTo = holdOutputsThatDifferFromTheSixth(1 << 20);
+    AtomicLong confirmedTo =
+        holdOutputsThatDifferFromTheSixth(5L * OutputRecords.record(1, 3, 3).capacity());
 
-    confirmedTo.set(Long.MAX_VALUE);
+    confirmedTo.set(60); // the record of output 6
     log.flush();
 
     assertEquals(10, log.end());
@@ -104,6 +105,29 @@ class OutputLogTest {
 
     assertThrows(HeldOutputs.OverflowException.class, log::flush);
     assertEquals(5, journal.lastSequence());
+  }
+
+  @Test
+  void shouldDropHeldOutputsWithTheirState() {
+    AtomicLong confirmedTo = holdOutputsThatDifferFromTheSixth(1 << 20);
+
+    log.start(7);
+    make(8, 9, 5);
+    confirmedTo.set(Long.MAX_VALUE);
+    log.flush();
+
+    assertEquals(9, journal.lastSequence());
+    assertEquals(List.of(3L, 5L), List.of(epochAt(7), epochAt(8)));
+  }
+
+  @Test
+  void shouldNotHoldAnOutputWhoseRecordIsConfirmed() {
+    holdOutputsThatDifferFromTheSixth(1).set(60);
+
+    log.start(5);
+    make(6, 6, 4);
+
+    assertEquals(4, epochAt(6));
   }
 
   private AtomicLong holdOutputsThatDifferFromTheSixth(long maxBytes) {

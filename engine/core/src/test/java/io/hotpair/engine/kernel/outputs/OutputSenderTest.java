@@ -58,6 +58,7 @@ class OutputSenderTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
   private final Map<Long, String> stopped = new HashMap<>();
   private final ReplicatedState state = new ReplicatedState(this, this, 8);
   private Journal journal;
+  private OutputLog log;
   private OutputSender sender;
 
   /** The messages with outputs that the channel still accepts. */
@@ -66,7 +67,7 @@ class OutputSenderTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
   @BeforeEach
   void start() {
     journal = OutputRecords.openLog(directory);
-    OutputLog log = new OutputLog(journal, 0, Assertions::fail, CAPACITIES);
+    log = new OutputLog(journal, 0, Assertions::fail, CAPACITIES);
     sender =
         new OutputSender(state.outputStreams(), log, (id, to) -> this, late, holds, 8, CAPACITIES);
     state.onRules(new RuleVersions(ReplicatedState.RULES, 1));
@@ -157,15 +158,79 @@ class OutputSenderTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
     follow(1, 0, 0);
     publish(state, 2, 3, SHORT);
     sender.flush();
+    installSnapshotOfAnotherHistory();
+    catchUp();
+
+    assertEquals(Map.of(), received);
+    assertEquals(Map.of(1L, "OUTPUTS_GONE 6"), stopped);
+  }
+
+  private void installSnapshotOfAnotherHistory() {
     ReplicatedState peer = new ReplicatedState(this, AnswerOutput.NONE, 8);
     peer.onRules(state.rules());
     publish(peer, 5, 4, SHORT);
     Frames.copy(peer, state);
     sender.onStateReplaced();
+  }
+
+  @Test
+  void shouldShareNoPackOfAReplacedState() {
+    follow(1, 0, 0);
+    publish(state, 2, 3, SHORT);
+    poll();
+    installSnapshotOfAnotherHistory();
+    follow(2, 0, 0);
     catchUp();
 
-    assertEquals(Map.of(), received);
-    assertEquals(Map.of(1L, "OUTPUTS_GONE 6"), stopped);
+    assertNull(received.get(2L));
+  }
+
+  @Test
+  void shouldSendAgainToACaughtUpSubscriberThatAsksAgain() {
+    fillPacks();
+    received.clear();
+    sender.onFollow(new FollowRequest(1, 1, 2, 0, STREAM, 3, 3, 1, ""));
+    poll();
+
+    assertReceived(1, 4, 9);
+  }
+
+  @Test
+  void shouldKeepServingAStreamAfterOneOfItsSubscribersHasLeft() {
+    follow(1, 0, 0);
+    follow(2, 0, 0);
+    long laterNs = Capacity.SUBSCRIBER_SILENCE_NS.production() + 1;
+    sender.onFollow(new FollowRequest(2, 1, 1, 0, STREAM, 0, 0, 1, ""));
+    sender.poll(laterNs, true, null);
+    publish(state, 2, 3, SHORT);
+    sender.poll(laterNs, true, null);
+
+    assertEquals(Map.of(2L, List.of(1L, 2L)), received);
+  }
+
+  @Test
+  void shouldSearchTheLogInBoundedTurns() {
+    publish(state, 40, 3, SHORT);
+    sender.flush();
+    OutputSearch search = new OutputSearch(log, 40, 2);
+
+    assertEquals(List.of(false, true), List.of(search.advance(), search.advance()));
+    assertEquals(List.of(2L, 3L), List.of(search.position(), search.epoch()));
+  }
+
+  @Test
+  void shouldMeasureALinksLagEvery100Milliseconds() {
+    long link = LinkHolds.newFollowerId("link", 0);
+    follow(link, 0, 0);
+    sender.onConfirmation(link, new LinkConfirmation(0, 0, 1, 1));
+    List<Long> lags = new ArrayList<>();
+    for (long nowMs : new long[] {100, 199, 200}) {
+      publish(state, 1, 3, SHORT);
+      sender.poll(nowMs * 1_000_000, true, null);
+      lags.add(holds.links().get(0).lag());
+    }
+
+    assertEquals(List.of(1L, 1L, 3L), lags);
   }
 
   /** O10. */

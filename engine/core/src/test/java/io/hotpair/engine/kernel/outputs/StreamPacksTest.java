@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.outputs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.Capacities;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.Test;
 class StreamPacksTest {
   private final PackSlab slab = new PackSlab(Capacities.PRODUCTION.get(Capacity.PACK_SLAB_BYTES));
   private final StreamPacks packs = new StreamPacks(slab, PackLayout.MAX_LENGTH);
+  private final List<Integer> counts = new ArrayList<>();
+  private boolean isFull;
   private long position;
 
   private OutputRecord output(long stream, long number, int length) {
@@ -92,19 +95,20 @@ class StreamPacksTest {
     }
   }
 
-  @Test
-  void shouldJoinShortPacksForASubscriberThatIsBehind() {
-    for (long number = 1; number <= 20; number++) {
-      packs.add(output(-1, number, 8));
+  /** Returns a feed from the first output on, whose messages go to {@link #counts}. */
+  private Feed feedBehind(int outputs, int length) {
+    for (long number = 1; number <= outputs; number++) {
+      packs.add(output(-1, number, length));
       packs.find(number, PackSlab.NONE); // a subscriber that keeps up
     }
-    List<Integer> counts = new ArrayList<>();
-    OutputPackReader reader = new OutputPackReader();
     AnswerChannel channel =
         new AnswerChannel() {
           @Override
           public Result send(
               Status status, long a, long b, long c, DirectBuffer pack, int at, int length) {
+            if (isFull) {
+              return Result.BACK_PRESSURED;
+            }
             OutputPackReader sent = new OutputPackReader();
             sent.load(pack, at, length);
             counts.add(sent.remaining());
@@ -114,16 +118,52 @@ class StreamPacksTest {
           @Override
           public void close() {}
         };
-    Feed slow =
-        new Feed(
-            new FollowRequest(1, 0, 1, -1, "", 0, 0, 1, ""), -1, channel, PackLayout.MAX_LENGTH);
+    return new Feed(
+        new FollowRequest(1, 0, 1, -1, "", 0, 0, 1, ""), -1, channel, PackLayout.MAX_LENGTH);
+  }
+
+  private boolean sendNext(Feed feed) {
+    return feed.send(slab, packs.find(feed.next(), PackSlab.NONE), new OutputPackReader());
+  }
+
+  @Test
+  void shouldJoinShortPacksForASubscriberThatIsBehind() {
+    Feed slow = feedBehind(20, 8);
 
     while (slow.next() <= 20) {
-      assertTrue(slow.send(slab, packs.find(slow.next(), PackSlab.NONE), reader));
+      assertTrue(sendNext(slow));
     }
     slow.flush();
 
     assertEquals(List.of(20), counts);
+  }
+
+  @Test
+  void shouldReportBackPressureWhileItJoinsPacks() {
+    Feed slow = feedBehind(3, 500);
+    isFull = true;
+    assertEquals(
+        List.of(true, true, false), List.of(sendNext(slow), sendNext(slow), sendNext(slow)));
+
+    isFull = false;
+    assertTrue(sendNext(slow));
+    slow.flush();
+
+    assertEquals(List.of(2, 1), counts);
+  }
+
+  @Test
+  void shouldSendALongPackAtOnceAndAsItIs() {
+    assertTrue(sendNext(feedBehind(2, 700)));
+
+    assertEquals(List.of(1), counts);
+  }
+
+  @Test
+  void shouldFindAnOutputFarAfterTheHint() {
+    feedBehind(3, 8);
+
+    assertEquals(List.of(3L), numbersIn(packs.find(3, packs.find(1, PackSlab.NONE))));
   }
 
   @Test
@@ -138,5 +178,15 @@ class StreamPacksTest {
     assertEquals(PackSlab.NONE, packs.find(1, former));
     assertEquals(PackSlab.NONE, packs.find(2, former));
     assertEquals(List.of(9L), numbersIn(packs.find(9, former)));
+  }
+
+  @Test
+  void shouldFreeAStreamsPacksWithItsLastSubscriber() {
+    SubscriberQueue queue = new SubscriberQueue(Capacities.PRODUCTION);
+    StreamPacks first = queue.join(-1);
+
+    queue.move(new Subscriber(feedBehind(0, 0), first, any -> 0, 0), Subscriber.State.REMOVED);
+
+    assertNotSame(first, queue.join(-1));
   }
 }

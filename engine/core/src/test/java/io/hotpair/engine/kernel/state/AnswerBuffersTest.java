@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.model.Capacity;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -39,6 +40,18 @@ final class AnswerBuffersTest {
     buffers.release(next);
 
     assertSame(next, buffers.exchange(null, 1));
+  }
+
+  @Test
+  void shouldPoolExactlyItsLimit() {
+    Capacity bytes = Capacity.REPLY_CACHE_BYTES;
+    AnswerBuffers buffers = new AnswerBuffers(Capacities.PRODUCTION.with(bytes, 256).get(bytes));
+    UnsafeBuffer fitting = buffers.exchange(null, 256);
+    buffers.release(fitting);
+    buffers.release(new UnsafeBuffer(new byte[256]));
+
+    assertSame(fitting, buffers.exchange(null, 256));
+    assertSame(fitting, buffers.exchange(fitting, 1), "small waste is kept");
   }
 
   @Test

@@ -3,7 +3,10 @@ package io.hotpair.engine.kernel.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.RingSlot;
@@ -84,6 +87,27 @@ class ReplicatedStateTest {
 
     assertEquals(List.of("start finds 0, is 0", "operation finds 0, is 1"), first.calls);
     assertEquals(first.calls, second.calls);
+  }
+
+  @Test
+  void shouldRestoreTablesThatTakeSeveralFrames() {
+    Capacities twoIds = Capacities.PRODUCTION.with(Capacity.SNAPSHOT_IDS_PER_FRAME, 2);
+    ReplicatedState state = new ReplicatedState(new Recorder(), AnswerOutput.NONE, 8, twoIds);
+    state.onRules(RULES);
+    for (long id = 1; id <= 3; id++) {
+      state.at(1, id, 0);
+      state.onSessionOpen(id, 1, "channel", 0);
+      state.onSessionClose(id, 0);
+      state.outputStreams().toOwner(id, 0);
+    }
+    ReplicatedState restored = new ReplicatedState(new Recorder(), AnswerOutput.NONE, 8);
+
+    Frames.copy(state, restored);
+
+    for (long id = 1; id <= 3; id++) {
+      assertTrue(restored.closedSessions().contains(id));
+      assertEquals(1, restored.outputStreams().lastNumber(id));
+    }
   }
 
   /** H1. */

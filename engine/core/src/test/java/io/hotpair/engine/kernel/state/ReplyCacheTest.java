@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.model.Capacity;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -76,5 +77,13 @@ class ReplyCacheTest {
       put(i, answer.capacity());
     }
     assertKept(5_100, 5_115);
+  }
+
+  @Test
+  void shouldKeepTheNewestAnswerEvenIfItExceedsTheLimit() {
+    Capacity bytes = Capacity.REPLY_CACHE_BYTES;
+    AnswerBuffers few = new AnswerBuffers(Capacities.PRODUCTION.with(bytes, 64).get(bytes));
+    cache.put(1, 2, answer, 65, few);
+    assertTrue(cache.contains(1));
   }
 }

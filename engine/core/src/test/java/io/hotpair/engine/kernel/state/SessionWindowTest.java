@@ -109,6 +109,18 @@ class SessionWindowTest {
   }
 
   @Test
+  void shouldRestoreTheWindowOfANameWithoutASession() {
+    rules(ReplicatedState.RULES, LARGE);
+    openNamed(1, LARGE);
+    send(1, 1, 100);
+    apply(records.sessionClose(1, 101, CloseReason.CLIENT));
+    restoreIf(true);
+    openNamed(2, LARGE);
+
+    assertCached(2, 1, 100);
+  }
+
+  @Test
   void shouldGiveANameWithoutASessionTheWindowAtTheUpgrade() {
     rules(9, WindowField.ABSENT);
     openNamed(1, WindowField.ABSENT);
