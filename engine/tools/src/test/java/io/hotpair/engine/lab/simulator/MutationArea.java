@@ -34,7 +34,8 @@ record MutationArea(String name, List<String> classes, List<String> tests) {
           "kernel.outputs.CopiedOutputsTest",
           "kernel.outputs.OutputLogTest");
 
-  private static final List<String> LINK_TESTS = inEngine("*.Link*Test");
+  private static final List<String> LINK_TESTS =
+      inEngine("*.Link*Test", "kernel.outputs.OutputSenderTest");
 
   static final List<MutationArea> ALL =
       List.of(
@@ -43,6 +44,7 @@ record MutationArea(String name, List<String> classes, List<String> tests) {
               inEngine(
                   "internal.snapshot.Retention",
                   "internal.storage.OutputRetention",
+                  "internal.storage.RetentionClock",
                   "internal.storage.NodeOutputs"),
               STORAGE_TESTS),
           new MutationArea(
@@ -85,7 +87,10 @@ record MutationArea(String name, List<String> classes, List<String> tests) {
                   "internal.storage.DeletedFiles*",
                   "internal.storage.Digest*",
                   "internal.storage.HeldSnapshots*",
+                  "internal.storage.MismatchFile*",
+                  "internal.storage.NodeDigests*",
                   "internal.storage.NodeDirectory*",
+                  "internal.storage.ReplayMismatches*",
                   "internal.storage.StoredViewFile*",
                   "internal.storage.Upkeep*",
                   "internal.watchdog.FileRegister*",
@@ -131,7 +136,10 @@ record MutationArea(String name, List<String> classes, List<String> tests) {
               "outputs",
               inEngine(
                   "kernel.outputs.Feed*",
+                  "kernel.outputs.HeldOutputs*",
                   "kernel.outputs.LaggingFeed*",
+                  "kernel.outputs.OutputMerge*",
+                  "kernel.outputs.OutputSearch*",
                   "kernel.outputs.OutputSender*",
                   "kernel.outputs.PackSlab*",
                   "kernel.outputs.StreamPacks*",
@@ -140,6 +148,8 @@ record MutationArea(String name, List<String> classes, List<String> tests) {
           new MutationArea(
               "state",
               inEngine(
+                  "kernel.state.AnswerBuffers*",
+                  "kernel.state.ClosedSessions*",
                   "kernel.state.LossField*",
                   "kernel.state.OperationChecksums*",
                   "kernel.state.OutputStreams*",
@@ -148,9 +158,12 @@ record MutationArea(String name, List<String> classes, List<String> tests) {
                   "kernel.state.Reply*",
                   "kernel.state.ServiceCalls*",
                   "kernel.state.Session",
+                  "kernel.state.SessionNames*",
+                  "kernel.state.StateRestorer*",
                   "kernel.state.StateSnapshot*",
                   "kernel.state.WindowField*"),
               inEngine("kernel.state.*Test")),
+          new MutationArea("backup", inEngine("backup.*"), inEngine("backup.*Test")),
           new MutationArea(
               "sites",
               inEngine(
@@ -170,8 +183,10 @@ record MutationArea(String name, List<String> classes, List<String> tests) {
                   "record.Pack*",
                   "record.Run*",
                   "record.SkipTable*",
+                  "segment.MappedEntries*",
                   "segment.SegmentFile*",
                   "segment.SegmentStore*",
+                  "segment.SegmentTailer*",
                   "writer.*"),
               in(JOURNAL, "*Test")),
           new MutationArea(
