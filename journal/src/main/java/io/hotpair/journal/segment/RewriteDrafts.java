@@ -3,7 +3,6 @@ package io.hotpair.journal.segment;
 import io.hotpair.journal.disk.DurableFiles;
 import java.io.File;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.NullMarked;
@@ -30,8 +29,8 @@ public final class RewriteDrafts {
     return segment.resolveSibling(PREFIX + segment.getFileName());
   }
 
-  /** Gives a running node the time to write the deleted segments of these journals again. */
-  public static void await(Path... journalDirectories) {
+  /** Gives a running node the time to write the deleted segments of a journal again. */
+  public static void await(Path journalDirectory) {
     long startNs = System.nanoTime();
     long seenNs = startNs;
     for (long nowNs = startNs;
@@ -39,7 +38,7 @@ public final class RewriteDrafts {
             && nowNs - startNs < TIMEOUT_NS
             && !Thread.currentThread().isInterrupted();
         nowNs = System.nanoTime()) {
-      if (Arrays.stream(journalDirectories).anyMatch(RewriteDrafts::hasDraft)) {
+      if (hasDraft(journalDirectory)) {
         seenNs = nowNs;
       }
       LockSupport.parkNanos(POLL_NS);

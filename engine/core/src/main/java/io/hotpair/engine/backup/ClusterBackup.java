@@ -108,14 +108,18 @@ final class ClusterBackup implements AutoCloseable {
       if (!increment.copy(isHurried, it -> !skipsSnapshots || isWorthCopying(it, before, start))) {
         continue;
       }
-      BackupManifest after = increment.manifest();
-      if (hasNewGap(before, after) && node.regainsSegments(increment.firstRetainedOutput())) {
+      long firstOutput = increment.firstRetainedOutput();
+      boolean hasGap =
+          node.journal().firstSequence() > before.lastSequence() + 1
+              || firstOutput > Coverage.lastOutput(before) + 1;
+      if (hasGap && node.regainsSegments(firstOutput, throttle)) {
         continue; // the records were deleted rather than pruned, and a gap would be permanent
       }
+      BackupManifest after = increment.manifest();
       isHurried = true;
       node.requireNotRestarted();
       if (after.lastSequence() > 0) {
-        current = withoutExpired(after, agreed, increment.firstRetainedOutput());
+        current = withoutExpired(after, agreed, firstOutput);
         store.commit(current, start.plusNanos(System.nanoTime() - startNs));
         warnOfGaps(before, after);
       }
@@ -132,11 +136,6 @@ final class ClusterBackup implements AutoCloseable {
             + " intact and that the journal continues. The backup is valid, but not current. Raise --rate or"
             + " hotpair.snapshot.keep, or back up the other node.",
         null);
-  }
-
-  private static boolean hasNewGap(BackupManifest before, BackupManifest after) {
-    return !Coverage.gapsAfter(after, Log.JOURNAL, before.lastSequence()).isEmpty()
-        || !Coverage.gapsAfter(after, Log.OUTPUTS, Coverage.lastOutput(before)).isEmpty();
   }
 
   private BackupException notCurrent(BackupManifest manifest) {

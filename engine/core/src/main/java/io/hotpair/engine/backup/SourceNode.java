@@ -10,7 +10,6 @@ import io.hotpair.journal.JournalException;
 import io.hotpair.journal.directory.JournalReader;
 import io.hotpair.journal.directory.NodeFiles;
 import io.hotpair.journal.manifest.BackupManifest;
-import io.hotpair.journal.segment.RewriteDrafts;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.channels.FileChannel;
@@ -21,12 +20,17 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A running node as seen at one moment, from outside its process. */
 final class SourceNode {
+  /** A node that lacks the space, or no longer has a file open, never writes it again. */
+  private static final long REWRITE_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
+
   private final Settings settings;
+  private final Function<Path, Optional<NodePosition>> positions;
   private final Path directory;
   private final NodeFiles files;
   private final NodePosition position;
@@ -43,6 +47,7 @@ final class SourceNode {
   SourceNode(Settings settings, Function<Path, Optional<NodePosition>> positions)
       throws IOException {
     this.settings = settings;
+    this.positions = positions;
     directory = directoryOf(settings);
     // In this order: the position belongs to this opening of the directory, and the journal is
     // listed after every truncation that preceded the position.
@@ -109,14 +114,26 @@ final class SourceNode {
   }
 
   /**
-   * Waits while the node writes deleted segments again, and returns whether a log then begins
-   * earlier than it did.
+   * Waits until the directory has every segment that the node has not pruned, and returns whether a
+   * log then begins earlier than it did. Only the node can tell a deletion from pruning.
    */
-  boolean regainsSegments(long firstOutput) {
-    RewriteDrafts.await(directory, directory.resolve(NodeFiles.OUTPUTS));
-    JournalReader outputs = openOutputs();
-    return JournalReader.open(directory).firstSequence() < journal.firstSequence()
-        || (outputs != null && outputs.firstSequence() < firstOutput);
+  boolean regainsSegments(long firstOutput, Throttle throttle) {
+    if (journal.firstSequence() <= position.firstRecord()
+        && firstOutput <= position.firstOutput()) {
+      return false;
+    }
+    long startNs = System.nanoTime();
+    while (true) {
+      throttle.throwIfCancelled();
+      long listedRecord = JournalReader.open(directory).firstSequence();
+      JournalReader outputs = openOutputs();
+      long listedOutput = outputs == null ? firstOutput : outputs.firstSequence();
+      NodePosition now = positions.apply(directory).orElseThrow(this::notRunning); // this pauses
+      if ((listedRecord <= now.firstRecord() && listedOutput <= now.firstOutput())
+          || System.nanoTime() - startNs >= REWRITE_TIMEOUT_NS) {
+        return listedRecord < journal.firstSequence() || listedOutput < firstOutput;
+      }
+    }
   }
 
   /**

@@ -57,15 +57,19 @@ final class Throttle {
     dueNs += (long) ((bytes - accountedBytes) * nsPerByte);
     accountedBytes = bytes;
     do {
-      if (isCancelled.getAsBoolean() || Thread.currentThread().isInterrupted()) {
-        throw new CancelledException();
-      }
+      throwIfCancelled();
       LockSupport.parkNanos(Math.min(dueNs - nowNs, MAX_CREDIT_NS));
       nowNs = System.nanoTime();
     } while (dueNs - nowNs > 0);
     if (nowNs - reportedNs >= REPORT_INTERVAL_NS) {
       reportedNs = nowNs;
       listener.accept(new CopyProgress(cluster, task, Math.min(fraction, 1), bytes));
+    }
+  }
+
+  void throwIfCancelled() {
+    if (isCancelled.getAsBoolean() || Thread.currentThread().isInterrupted()) {
+      throw new CancelledException();
     }
   }
 

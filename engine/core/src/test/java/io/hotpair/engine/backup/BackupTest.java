@@ -1,5 +1,6 @@
 package io.hotpair.engine.backup;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -12,6 +13,7 @@ import io.hotpair.engine.internal.status.LastBackup;
 import io.hotpair.engine.internal.status.NodePosition;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.disk.DurableFiles;
+import io.hotpair.journal.manifest.BackupSelection;
 import io.hotpair.journal.scan.JournalScan;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -197,6 +200,42 @@ class BackupTest extends BackupFixture {
     assertEquals(List.of(), warnings);
     assertEquals(ranges(1, 70), result.restorable());
     assertEquals(List.of(), result.missedOutputs());
+  }
+
+  /** The node checks old segments only every few seconds, and may be stalled. */
+  @ParameterizedTest
+  @CsvSource({
+    "segments, true",
+    "outputs/segments, true",
+    "segments, false",
+    "outputs/segments, false"
+  })
+  void shouldWaitForSegmentsThatTheNodeHasNotMissedYet(String log, boolean isContinued)
+      throws IOException {
+    if (isContinued) {
+      node.runTo(10).backUp(backup);
+    }
+    node.runTo(65).snapshot().runTo(70);
+    for (Path segment : DurableFiles.list(node.directory.resolve(log)).subList(0, 2)) {
+      DurableFiles.deleteTree(segment);
+    }
+    List<String> warnings = new ArrayList<>();
+    BackupContext context = warningInto(warnings);
+    AtomicInteger readings = new AtomicInteger();
+    context.positions =
+        path -> {
+          if (readings.incrementAndGet() == 4) {
+            assertDoesNotThrow(
+                () -> node.journal.rewriteDeleted() || node.outputs.rewriteDeleted());
+          }
+          return node.currentAfter(Duration.ZERO).apply(path);
+        };
+
+    BackupResult result = FakeNode.run(context);
+
+    assertEquals(List.of(), warnings);
+    assertEquals(ranges(1, 70), result.restorable());
+    assertEquals(1, BackupSelection.of(backup).manifest().outputs().get(0).first());
   }
 
   @Test

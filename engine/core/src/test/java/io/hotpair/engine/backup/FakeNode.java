@@ -267,7 +267,12 @@ final class FakeNode implements AnswerOutput, AutoCloseable {
   Function<Path, Optional<NodePosition>> currentAfter(Duration idle) {
     return path ->
         Optional.of(
-            new NodePosition(applied(), outputs.lastSequence(), timeOf(applied()).plus(idle)));
+            new NodePosition(
+                applied(),
+                outputs.lastSequence(),
+                timeOf(applied()).plus(idle),
+                journal.firstSequence(),
+                outputs.firstSequence()));
   }
 
   BackupResult backUp(Path target) {

@@ -16,6 +16,7 @@ public enum CounterName {
   APPLIED("applied"),
   WATCHDOG_SILENT_NS("watchdog silent ns"),
   FIRST_SEQUENCE("first sequence in the journal"),
+  FIRST_OUTPUT("first output in the log"),
   SNAPSHOT_SEQUENCE("sequence of the newest snapshot"),
   DISK_FREE_BYTES("disk free bytes"),
   DISK_LOW("disk low"),

@@ -21,6 +21,7 @@ public final class NodeCounters implements AutoCloseable {
   private final Counter applied;
   private final Counter watchdogSilentNs;
   private final Counter firstSequence;
+  private final Counter firstOutput;
   private final Counter snapshotSequence;
   private final Counter diskFreeBytes;
   private final Counter diskLow;
@@ -68,6 +69,7 @@ public final class NodeCounters implements AutoCloseable {
     applied = counters.add(type + 5, CounterName.APPLIED);
     watchdogSilentNs = counters.add(type + 6, CounterName.WATCHDOG_SILENT_NS);
     firstSequence = counters.add(type + 7, CounterName.FIRST_SEQUENCE);
+    firstOutput = counters.add(type + 32, CounterName.FIRST_OUTPUT);
     snapshotSequence = counters.add(type + 8, CounterName.SNAPSHOT_SEQUENCE);
     diskFreeBytes = counters.add(type + 9, CounterName.DISK_FREE_BYTES);
     diskLow = counters.add(type + 10, CounterName.DISK_LOW, "1: nothing is taken from clients");
@@ -177,8 +179,10 @@ public final class NodeCounters implements AutoCloseable {
    * @param snapshotAt the sequence number of the newest snapshot, or 0 if there is none
    * @param isLow whether intake is paused because the disk is nearly full
    */
-  public void storage(long journalFrom, long snapshotAt, long freeBytes, boolean isLow) {
+  public void storage(
+      long journalFrom, long outputsFrom, long snapshotAt, long freeBytes, boolean isLow) {
     firstSequence.setRelease(journalFrom);
+    firstOutput.setRelease(outputsFrom);
     snapshotSequence.setRelease(snapshotAt);
     diskFreeBytes.setRelease(freeBytes);
     diskLow.setRelease(isLow ? 1 : 0);

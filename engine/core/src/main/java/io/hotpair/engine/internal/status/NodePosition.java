@@ -19,10 +19,21 @@ import org.jspecify.annotations.Nullable;
  * @param outputs the position of the node's last output at about that time. The log may go further.
  * @param currentAt the cluster's time up to which the node has applied every committed record. Null
  *     if the node is recovering, catching up or partitioned.
+ * @param firstRecord the first record that the node has not pruned, even if its file is deleted.
+ * @param firstOutput the same for the output log. Both are {@link #UNKNOWN} without a counter.
  */
-public record NodePosition(long applied, long outputs, @Nullable Instant currentAt) {
+public record NodePosition(
+    long applied, long outputs, @Nullable Instant currentAt, long firstRecord, long firstOutput) {
+  /** Makes whatever a node's directory lacks count as pruned. */
+  private static final long UNKNOWN = Long.MAX_VALUE;
+
   private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
   private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  /** Creates the position of a node that does not publish where its logs begin. */
+  public NodePosition(long applied, long outputs, @Nullable Instant currentAt) {
+    this(applied, outputs, currentAt, UNKNOWN, UNKNOWN);
+  }
 
   /**
    * Reads the position from the counters of the node that is running in a directory. The counters
@@ -66,7 +77,9 @@ public record NodePosition(long applied, long outputs, @Nullable Instant current
             new NodePosition(
                 applied,
                 node.known(CounterName.OUTPUTS).orElse(0),
-                applied >= needed ? time : null));
+                applied >= needed ? time : null,
+                node.known(CounterName.FIRST_SEQUENCE).orElse(UNKNOWN),
+                node.known(CounterName.FIRST_OUTPUT).orElse(UNKNOWN)));
       }
     }
     return Optional.empty();

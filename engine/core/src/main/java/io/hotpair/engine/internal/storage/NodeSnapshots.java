@@ -216,9 +216,12 @@ public final class NodeSnapshots implements AutoCloseable {
   public int doWork() {
     pulse.beat();
     int work = transfers.work();
+    if (keeper == null) {
+      deleteSuperseded();
+      return work;
+    }
     // A copy of outputs relies on this thread to watch the free space, so no long step may begin.
-    if (keeper == null
-        || isReplayUnconfirmed.getAsBoolean()
+    if (isReplayUnconfirmed.getAsBoolean()
         || transfers.isCopyingOutputs()
         || clock.nanoTime() - nextNs < 0) {
       return work;
@@ -231,6 +234,27 @@ public final class NodeSnapshots implements AutoCloseable {
     work += keeper.work();
     nextNs = clock.nanoTime() + (work > 0 || keeper.isAwaitingDigest() ? 0 : INTERVAL_NS);
     return work;
+  }
+
+  /**
+   * Bounds the snapshots of a node that only installs them, and so has no {@link Retention}. That
+   * needs no proof, because the journal no longer continues any but the last one installed.
+   */
+  private void deleteSuperseded() {
+    long sequence = installed;
+    if (sequence == 0) {
+      return;
+    }
+    installed = 0;
+    try {
+      store.list().stream()
+          .filter(entry -> entry.sequence() < sequence)
+          .skip(settings.keep() - 1L)
+          .forEach(store::delete);
+      events.onRetentionRecovered();
+    } catch (SnapshotException e) {
+      events.onRetentionFailed(e.getMessage()); // the next installation tries again
+    }
   }
 
   /**

@@ -108,6 +108,12 @@ public final class NodeStorage implements AutoCloseable {
     return outputs == null ? List.of(journal) : List.of(journal, outputs);
   }
 
+  /** Returns the position at which the output log begins. Thread-safe. */
+  long firstOutput() {
+    SegmentedJournal outputs = outputLog;
+    return outputs == null ? 1 : outputs.firstSequence();
+  }
+
   private SegmentedJournal openOutputLog() {
     return port.openOutputLog(outputDirectory());
   }

@@ -39,7 +39,7 @@ public final class Upkeep {
   private final RulesRequests rulesRequests;
   private final NodeDigests digests;
   private final SegmentedJournal journal;
-  private final NodeSnapshots snapshots;
+  private final NodeStorage files;
   private final Node node;
   private final EventLog log;
   private final StorageHealth health;
@@ -49,7 +49,7 @@ public final class Upkeep {
 
   public Upkeep(ReplicaSettings settings, NodeStorage files, Node node, EventLog log) {
     health = files.health;
-    snapshots = files.snapshots();
+    this.files = files;
     Path directory = settings.directory;
     lowBytes = settings.snapshots.diskLowBytes();
     rulesRequests = new RulesRequests(directory);
@@ -191,7 +191,12 @@ public final class Upkeep {
 
   /** Publishes the storage counters. Call this on the sequencing thread. */
   public void show(NodeCounters counters) {
-    counters.storage(journal.firstSequence(), snapshots.newest(), freeBytes, isDiskLow);
+    counters.storage(
+        journal.firstSequence(),
+        files.firstOutput(),
+        files.snapshots().newest(),
+        freeBytes,
+        isDiskLow);
     health.show(counters);
   }
 }
