@@ -7,6 +7,7 @@ import io.hotpair.engine.protocol.Member;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -138,5 +139,45 @@ class InsideARunTest {
 
     assertApplied(5);
     assertEquals(List.of("REPEAT 5.2", "REPEAT 5.3", "OK 5.4", "OK 5.5"), primary.sent);
+  }
+
+  @Test
+  void shouldPauseInsideARunBetweenTwoDatagrams() {
+    primary.stageNs = 100 * LonePrimary.TURN_NS;
+    offer(1, 700);
+    primary.pass(LonePrimary.TURN_NS);
+
+    assertEquals(LongStream.rangeClosed(before + 1, before + 700).boxed().toList(), primary.live);
+  }
+
+  @Test
+  void shouldAnswerARepeatBehindARunAsSoonAsTheRunCommits() {
+    offer(1, 1);
+    acknowledge(1);
+    assertApplied(1);
+    offer(2, 2);
+    offer(1, 1);
+
+    acknowledge(3);
+    primary.node.onDuty(primary.nowNs);
+    primary.node.apply();
+
+    assertEquals(List.of("OK 5.1", "OK 5.2", "OK 5.3", "REPEAT 5.1"), primary.sent);
+  }
+
+  @Test
+  void shouldReportEachOperationOfARunToTheStageObserver() {
+    List<String> stages = new ArrayList<>();
+    primary.observer =
+        (stage, session, number, sequence) -> {
+          if (number == 2 && sequence == before + 2) {
+            stages.add(stage.name());
+          }
+        };
+    offer(1, 3);
+    acknowledge(3);
+    assertApplied(3);
+
+    assertEquals(List.of("SEQUENCED", "JOURNALED", "SENT", "COMMITTED", "ANSWERED"), stages);
   }
 }

@@ -79,9 +79,7 @@ abstract class LinkFixture {
 
   /** Delivers the records in which the other primary has sequenced outputs. */
   void replicate(long from, long to, long epoch) {
-    for (long number = from; number <= to; number++) {
-      target.hearLinkOutput(LinkSession.idOf(ScriptedSource.NAME), number, epoch);
-    }
+    target.hearLinkOutputs(LinkSession.idOf(ScriptedSource.NAME), from, to, epoch);
   }
 
   static List<Long> numbers(long... numbers) {

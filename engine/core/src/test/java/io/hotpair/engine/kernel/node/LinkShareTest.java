@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.node.membership.PeerTable;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +65,23 @@ class LinkShareTest extends LinkFixture {
     target.node.sharedRole().hasSpaceForLinks(true);
     run(0.1);
     assertEquals(numbers(1, 2, 3, 4), applied);
+  }
+
+  @Test
+  void shouldKeepPaceWithABusyJoiningReplica() {
+    run(1);
+    source.publish(BACKLOG, 2);
+    PeerTable peers = target.node.protocol().peers();
+    peers.expect(List.of(0, 1));
+
+    for (long position : new long[] {100, 140}) {
+      peers.onHeard(OTHER.nodeId(), OTHER.incarnation(), target.nowNs);
+      peers.onApplied(OTHER.nodeId(), OTHER.incarnation(), position, position + SHARE);
+      target.hear(ingress -> {});
+      target.pass(LonePrimary.TURN_NS);
+    }
+
+    assertEquals(10, applied.size());
   }
 
   private void runWithoutApplying() {

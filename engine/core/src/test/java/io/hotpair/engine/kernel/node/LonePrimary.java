@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.PeerMessage;
@@ -24,6 +25,7 @@ import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.record.BatchReader;
+import io.hotpair.journal.record.BatchWriter;
 import io.hotpair.journal.record.RecordCheck;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.RecordWriter;
@@ -59,16 +61,6 @@ public final class LonePrimary implements AutoCloseable {
       Set.of(
           StageObserver.Stage.JOURNALED, StageObserver.Stage.SENT, StageObserver.Stage.COMMITTED);
 
-  private static final PipelineSettings SETTINGS =
-      new PipelineSettings(
-          RING_SIZE,
-          1 << 16,
-          new ClusterConfiguration(512, 16, 64),
-          MAX_SESSIONS,
-          SESSION_TIMEOUT_NS,
-          Durability.MAPPED,
-          new PipelineSettings.Waits(50_000_000, 0, SECOND_ANSWER_NS, TURN_NS, 6 * TURN_NS));
-
   /** The messages sent to clients, each as status, session id and client sequence. */
   public final List<String> sent = new ArrayList<>();
 
@@ -90,10 +82,10 @@ public final class LonePrimary implements AutoCloseable {
   /** The size of {@link #live} at the last flush. */
   int flushed;
 
-  /** Whether the channels to the clients are back-pressured. */
   /** The part of {@link #sent} that the apply stage has asked the network to transmit. */
   public List<String> transmitted = List.of();
 
+  /** Whether the channels to the clients are back-pressured. */
   public boolean areClientsFull;
 
   /** Whether the live stream is back-pressured. */
@@ -107,7 +99,19 @@ public final class LonePrimary implements AutoCloseable {
   /** The host's clock, which may be wrong. */
   public long hostNs = 1_767_225_600_000_000_000L;
 
+  /** How far the host's clock advances on every read. */
+  public long hostReadingNs;
+
+  /** How far the monotonic clock advances on every read, once the journal is replayed. */
+  long readingAfterReplayNs;
+
+  /** The number of entries that were appended to the journal. */
+  public int appends;
+
+  StageObserver observer = StageObserver.NONE;
+
   private final ChronicleJournal journal;
+  private long readingNs;
   public long nowNs = 5_000_000_000L;
   private View view;
 
@@ -135,6 +139,28 @@ public final class LonePrimary implements AutoCloseable {
       SnapshotTransfers transfers,
       List<Member> members,
       long readingNs) {
+    this(directory, service, transfers, Durability.MAPPED, NodeSetup.SCRATCH, readingNs);
+    lead(journal.epochs().lastEpoch() + 1, members);
+  }
+
+  /** Creates a node that has no view yet. */
+  LonePrimary(
+      Path directory,
+      ReplicatedService service,
+      SnapshotTransfers transfers,
+      Durability durability,
+      NodeSetup setup,
+      long readingNs) {
+    this.readingNs = readingNs;
+    PipelineSettings settings =
+        new PipelineSettings(
+            RING_SIZE,
+            1 << 16,
+            new ClusterConfiguration(512, 16, 64),
+            MAX_SESSIONS,
+            SESSION_TIMEOUT_NS,
+            durability,
+            new PipelineSettings.Waits(50_000_000, 0, SECOND_ANSWER_NS, TURN_NS, 6 * TURN_NS));
     journal =
         ChronicleJournal.open(
             new ChronicleJournal.Context()
@@ -144,23 +170,27 @@ public final class LonePrimary implements AutoCloseable {
                 .blockBytes(1 << 20));
     node =
         new Node(
-            new NodeSettings(0, ProtocolSettings.DEFAULT.withoutSettling(), SETTINGS),
+            new NodeSettings(0, ProtocolSettings.DEFAULT.withoutSettling(), settings),
             service,
             new NodePorts(
                 slowJournal(),
                 transfers,
                 Silent.except(PeerOutput.class, this::send),
                 Silent.except(NodeEvents.class, this::onEvent),
-                new NodeClocks(() -> hostNs, () -> nowNs += readingNs)),
-            NodeSetup.SCRATCH);
+                new NodeClocks(() -> hostNs += hostReadingNs, () -> nowNs += this.readingNs)),
+            setup);
     node.onRegistered(INCARNATION);
-    long epoch = journal.epochs().lastEpoch() + 1;
+  }
+
+  /** Delivers the first view, in which this node is the primary. */
+  void lead(long epoch, List<Member> members) {
     adopt(new View(epoch, epoch, 0, members));
     pass(4 * TURN_NS);
   }
 
   private Object onEvent(String event, Object... parts) {
     events.add(event);
+    readingNs += event.equals("onReplayed") ? readingAfterReplayNs : 0;
     if (event.startsWith("onLinkStop")) {
       linkStop = event.equals("onLinkStopped") ? (String) parts[1] : null;
     }
@@ -168,8 +198,10 @@ public final class LonePrimary implements AutoCloseable {
       throw new IllegalStateException("another state than node " + parts[3]);
     }
     StageObserver slow =
-        (stage, sessionId, clientSequence, sequence) ->
-            nowNs += IN_BULK.contains(stage) ? 0 : stageNs;
+        (stage, sessionId, clientSequence, sequence) -> {
+          nowNs += IN_BULK.contains(stage) ? 0 : stageNs;
+          observer.on(stage, sessionId, clientSequence, sequence);
+        };
     LongConsumer nobody = ns -> {};
     return switch (event) {
       case "stages" -> slow;
@@ -224,7 +256,10 @@ public final class LonePrimary implements AutoCloseable {
             Journal.class.getClassLoader(),
             new Class<?>[] {Journal.class},
             (proxy, method, arguments) -> {
-              nowNs += method.getName().equals("append") ? stageNs : 0;
+              if (method.getName().equals("append")) {
+                nowNs += stageNs;
+                appends++;
+              }
               try {
                 return method.invoke(journal, arguments);
               } catch (InvocationTargetException e) {
@@ -258,6 +293,12 @@ public final class LonePrimary implements AutoCloseable {
     node.peerInbox().on(new PeerMessage.Ready(other.nodeId(), 0, epoch));
     nowNs += 1_000_000; // the old primary continues for this long
     node.onDuty(nowNs);
+    alignWith(other, lastShared);
+  }
+
+  /** Delivers the reply of the view's primary, whose journal matches up to {@code lastShared}. */
+  void alignWith(Member other, long lastShared) {
+    long epoch = view.epoch();
     long lastEpoch = journal.epochs().lastEpoch();
     node.peerInbox()
         .on(
@@ -280,24 +321,33 @@ public final class LonePrimary implements AutoCloseable {
         .wrap(payload, 0)
         .version(view.version())
         .previousEpoch(journal.epochs().lastEpoch());
-    hearRecord(RecordKind.EPOCH_START, 0, 0, payload);
+    RecordFlyweight record = encode(RecordKind.EPOCH_START, 0, 0, payload, 0);
+    node.peerInbox().onLiveRecord(record.buffer(), 0, record.length());
+    node.onDuty(nowNs);
   }
 
-  /** Delivers the other primary's record of a link's output, which contains its number. */
-  void hearLinkOutput(long sessionId, long number, long outputEpoch) {
+  /** Delivers the other primary's batch of a link's outputs, which contain their numbers. */
+  void hearLinkOutputs(long sessionId, long from, long to, long outputEpoch) {
     UnsafeBuffer payload = new UnsafeBuffer(new byte[2 * Long.BYTES]);
-    payload.putLong(0, number);
     payload.putLong(Long.BYTES, outputEpoch);
-    hearRecord(RecordKind.OPERATION, sessionId, number, payload);
+    BatchWriter batch = new BatchWriter();
+    for (long number = from; number <= to; number++) {
+      payload.putLong(0, number);
+      assertTrue(
+          batch.add(encode(RecordKind.OPERATION, sessionId, number, payload, batch.count())));
+    }
+    node.peerInbox().onLiveRecord(batch.seal(), 0, batch.length());
+    node.onDuty(nowNs);
   }
 
-  private void hearRecord(RecordKind kind, long sessionId, long number, DirectBuffer payload) {
+  /** Encodes the journal's next record, or the one that is {@code ahead} records after it. */
+  private RecordFlyweight encode(
+      RecordKind kind, long sessionId, long number, DirectBuffer payload, int ahead) {
     UnsafeBuffer record = new UnsafeBuffer(new byte[256]);
     RecordWriter writer = new RecordWriter();
     int length = writer.encode(record, 0, kind, sessionId, number, payload, 0, payload.capacity());
-    writer.stamp(view.epoch(), journal.lastSequence() + 1, hostNs).seal();
-    node.peerInbox().onLiveRecord(record, 0, length);
-    node.onDuty(nowNs);
+    writer.stamp(view.epoch(), journal.lastSequence() + 1 + ahead, hostNs).seal();
+    return new RecordFlyweight().wrap(record, 0, length);
   }
 
   /** Finishes the pending work, and returns whether the thread may then idle. */

@@ -1,6 +1,8 @@
 package io.hotpair.engine.kernel.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.warmup.QuietEvents;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
@@ -32,6 +34,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests D1 on two nodes with real journals. The standby runs while the primary's fsync lasts. */
 class ParallelFsyncTest {
@@ -73,18 +77,62 @@ class ParallelFsyncTest {
     assertEquals(List.of("1 answered 1", STANDBY_FSYNC), events.subList(0, 2));
   }
 
-  @Test
-  void shouldWaitForABusyStandbyForHalfOfASlowFsync() {
+  @ParameterizedTest
+  @ValueSource(ints = {4, 8})
+  void shouldWaitForABusyStandbyForHalfOfASlowFsync(int steps) {
     start(Durability.FORCED, Durability.FORCED, ReplicatedState.RULES);
-    busyStandbyFsyncNs = 8 * STEP_NS;
+    busyStandbyFsyncNs = steps * STEP_NS;
     offer(1);
     offer(2);
-    for (int i = 0; i < 3; i++) {
+    for (int i = 1; i < steps / 2; i++) {
       peers.get(0).cycle();
     }
+    assertTrue(peers.get(0).node.isAwaitingPeers());
     assertEquals(List.of(PRIMARY_FSYNC), events);
     peers.get(0).cycle();
     assertEquals(List.of(PRIMARY_FSYNC, PRIMARY_FSYNC), events);
+    assertFalse(peers.get(0).node.isAwaitingPeers());
+  }
+
+  @Test
+  void shouldNotWaitForABusyStandbyAfterAFastFsync() {
+    start(Durability.FORCED, Durability.FORCED, ReplicatedState.RULES);
+    busyStandbyFsyncNs = 3 * STEP_NS;
+
+    offer(1);
+    offer(2);
+
+    assertEquals(List.of(PRIMARY_FSYNC, PRIMARY_FSYNC), events);
+  }
+
+  @Test
+  void shouldLeaveNothingUnsentDuringAnFsyncAndAckRightAfterIt() {
+    start(Durability.FORCED, Durability.FORCED, ReplicatedState.RULES);
+    peers.forEach(peer -> peer.calls.clear());
+
+    assertEquals(1, offer(1), "the journaled record counts as work");
+
+    assertEquals(List.of("record", "flushAll", "force", "ack", "flush"), peers.get(0).calls);
+    assertEquals(List.of("flushAll", "force", "ack"), peers.get(1).calls);
+    assertTrue(peers.get(1).node.isAwaitingPeers());
+  }
+
+  @Test
+  void shouldHoldBackTheStandbysFsyncForASlowServiceOnlyBriefly() {
+    start(Durability.FORCED, Durability.FORCED, ReplicatedState.RULES);
+    Peer standby = peers.get(1);
+    standby.isServiceStuck = true;
+    offer(1);
+    busyStandbyFsyncNs = 1;
+    offer(2);
+    events.clear();
+
+    for (int i = 0; i < 10; i++) {
+      standby.cycle();
+    }
+    assertEquals(List.of(), events);
+    standby.cycle();
+    assertEquals(List.of(STANDBY_FSYNC), events);
   }
 
   @Test
@@ -105,6 +153,7 @@ class ParallelFsyncTest {
     offer(1);
     peers.get(1).cycle();
     assertEquals(List.of(PRIMARY_FSYNC, "1 answered 1"), events);
+    assertFalse(peers.get(1).node.isAwaitingPeers());
   }
 
   @Test
@@ -154,10 +203,10 @@ class ParallelFsyncTest {
     }
   }
 
-  private void offer(long number) {
+  private int offer(long number) {
     UnsafeBuffer operation = ScriptedService.operation(0, 0);
     peers.get(0).node.ingress().onOffer(SESSION, number, operation, 0, operation.capacity());
-    peers.get(0).cycle();
+    return peers.get(0).cycle();
   }
 
   /**
@@ -170,6 +219,11 @@ class ParallelFsyncTest {
     private final Node node;
     private final List<Consumer<PeerInbox>> unsent = new ArrayList<>();
     private final List<Consumer<PeerInbox>> arrived = new ArrayList<>();
+
+    /** The fsyncs, and the calls that send records and acks or flush them. */
+    private final List<String> calls = new ArrayList<>();
+
+    private boolean isServiceStuck;
 
     Peer(int id, Durability durability) {
       this.id = id;
@@ -204,9 +258,10 @@ class ParallelFsyncTest {
     }
 
     private Journal watchedJournal() {
-      InvocationHandler calls =
+      InvocationHandler handler =
           (proxy, method, arguments) -> {
             if (method.getName().equals("force")) {
+              calls.add("force");
               nowNs += id == 0 ? busyStandbyFsyncNs : 0;
               for (int i = 0; id == 0 && busyStandbyFsyncNs == 0 && i < 3; i++) {
                 peers.get(1).cycle();
@@ -217,10 +272,13 @@ class ParallelFsyncTest {
           };
       return (Journal)
           Proxy.newProxyInstance(
-              Journal.class.getClassLoader(), new Class<?>[] {Journal.class}, calls);
+              Journal.class.getClassLoader(), new Class<?>[] {Journal.class}, handler);
     }
 
     private Object send(String message, Object... parts) {
+      if (List.of("record", "ack", "flush", "flushAll").contains(message)) {
+        calls.add(message);
+      }
       switch (message) {
         case "record" -> {
           byte[] bytes = new byte[(int) parts[2]];
@@ -254,13 +312,16 @@ class ParallelFsyncTest {
       unsent.clear();
     }
 
-    void cycle() {
+    int cycle() {
       nowNs += STEP_NS;
       arrived.forEach(message -> message.accept(node.peerInbox()));
       arrived.clear();
-      node.onDuty(nowNs);
-      node.apply();
+      int work = node.onDuty(nowNs);
+      if (!isServiceStuck) {
+        node.apply();
+      }
       flush();
+      return work;
     }
   }
 }

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.model.SkipRow;
+import io.hotpair.engine.kernel.model.StoredDigest;
+import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.state.Baseline;
@@ -188,6 +190,25 @@ class ReceivedSnapshotTest {
       hasSpace = true;
       node.pass(4 * LonePrimary.TURN_NS);
       assertEquals(1, restored);
+    }
+  }
+
+  @Test
+  void shouldNoLongerAwaitTheDigestsThatASnapshotCovers() {
+    received = null;
+    new LonePrimary(directory, new ScriptedService()).close();
+    try (LonePrimary node =
+        new LonePrimary(
+            directory, new ScriptedService(), transfers, Durability.MAPPED, NodeSetup.SCRATCH, 0)) {
+      node.node.compareReplayWith(List.of(new StoredDigest(2, 0, 1, 0)));
+      node.adopt(new View(2, 2, 1, List.of(new Member(1, 3))));
+      assertTrue(node.node.isReplayUnconfirmed());
+
+      receive(node, new ReceivedSnapshot(LAST));
+      node.pass(4 * LonePrimary.TURN_NS);
+
+      assertFalse(node.node.isReplayUnconfirmed());
+      assertEquals(1, node.node.appliedTimestampNs());
     }
   }
 

@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node;
 
+import io.hotpair.engine.service.HistoryLoss;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.testing.NoSnapshots;
@@ -15,6 +16,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class ScriptedService implements NoSnapshots {
   public final List<String> told = new ArrayList<>();
+  public final List<Long> operationTimes = new ArrayList<>();
+  int possibleRepeats;
   private ServiceContext context;
 
   /** Encodes an operation. */
@@ -45,6 +48,8 @@ public final class ScriptedService implements NoSnapshots {
     if (length > 0) {
       answer.putByte(length - 1, (byte) 1);
     }
+    operationTimes.add(operation.timestampNs());
+    possibleRepeats += operation.possibleRepeat() ? 1 : 0;
     told.add("operation " + operation.sessionId() + "." + operation.clientSequence());
     return length;
   }
@@ -62,6 +67,11 @@ public final class ScriptedService implements NoSnapshots {
   @Override
   public void onSessionClose(long sessionId, long timestampNs) {
     told.add("close " + sessionId);
+  }
+
+  @Override
+  public void onHistoryLoss(HistoryLoss loss) {
+    told.add("loss " + loss.epoch() + " after " + loss.lastKeptSequence());
   }
 
   /** Answers with the number of logged callbacks. */

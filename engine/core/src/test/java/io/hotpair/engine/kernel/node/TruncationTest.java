@@ -3,10 +3,14 @@ package io.hotpair.engine.kernel.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.pipeline.InProcessAnswers;
+import io.hotpair.engine.pipeline.InProcessIngress;
 import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.RecordKind;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -57,6 +61,39 @@ class TruncationTest {
       assertEquals(
           LongStream.rangeClosed(1, UNCOMMITTED).mapToObj(i -> "operation 5." + i).toList(),
           service.told.subList(1, service.told.size()));
+    }
+  }
+
+  /** A client offers a dropped operation again, so a kept one would be applied twice. */
+  @Test
+  void shouldReportOnlyTheTruncatedOperationsAsDropped() {
+    List<String> told = new ArrayList<>();
+    InProcessAnswers answers =
+        Silent.except(
+            InProcessAnswers.class,
+            (method, arguments) ->
+                method.matches("onAnswer|onDropped") && told.add(method + " " + arguments[0]));
+    try (LonePrimary node = new LonePrimary(directory, service)) {
+      InProcessIngress ingress = node.node.inProcess().open(-7, answers, () -> {});
+      for (int i = 0; i < 4; i++) {
+        assertEquals(InProcessIngress.CLAIMED, ingress.tryClaim(OPERATION.capacity()));
+        ingress.buffer().putBytes(ingress.offset(), OPERATION, 0, OPERATION.capacity());
+        ingress.commit();
+        node.pass(LonePrimary.TURN_NS);
+        if (i == 0) {
+          node.adoptWith(OTHER);
+        }
+      }
+      long last = node.kinds().size();
+
+      // The second operation commits so late that the commit stage has not seen it.
+      node.node.peerInbox().onAck(OTHER.nodeId(), OTHER.incarnation(), 1, last - 2, 0, node.nowNs);
+      node.adopt(new View(9, 2, OTHER.nodeId(), node.node.protocol().view().members()));
+      node.alignWith(OTHER, last - 1);
+      node.leadAlone();
+      node.pass(4 * LonePrimary.TURN_NS);
+
+      assertEquals(List.of("onAnswer 1", "onAnswer 2", "onAnswer 3", "onDropped 4"), told);
     }
   }
 }

@@ -114,13 +114,6 @@ public final class ApplyStage {
     position = ring.applied().get();
   }
 
-  /** Applies committed records, and frees their slots. */
-  public int poll() {
-    int count = applyTurn();
-    freeSlots();
-    return count;
-  }
-
   /** Applies committed records until the time limit for this duty cycle is reached. */
   public int applyTurn() {
     if (!isStateAvailable()) {

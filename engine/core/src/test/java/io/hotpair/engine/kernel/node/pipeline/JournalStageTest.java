@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.node.pipeline;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.node.LonePrimary;
 import io.hotpair.engine.kernel.node.ScriptedService;
@@ -67,6 +68,40 @@ class JournalStageTest {
       node.pass(LonePrimary.TURN_NS);
       assertEquals(List.of("dropped 1"), told);
       assertEquals(journaled, node.kinds());
+    }
+  }
+
+  @Test
+  void shouldAppendWaitingOperationsTogetherAndReadTheClockForEverySixteenth() {
+    ScriptedService service = new ScriptedService();
+    try (LonePrimary primary = new LonePrimary(directory, service)) {
+      primary.open(5);
+      primary.pass(LonePrimary.TURN_NS);
+      primary.appends = 0;
+      primary.hostReadingNs = 1;
+      long fromNs = primary.hostNs;
+      for (int n = 1; n <= 40; n++) {
+        primary.offer(5, n, OPERATION);
+      }
+      primary.pass(LonePrimary.TURN_NS);
+
+      List<Long> times = service.operationTimes;
+      assertEquals(1, primary.appends);
+      assertTrue(times.get(0) > fromNs);
+      assertEquals(List.of(0, 16, 32), times.stream().distinct().map(times::indexOf).toList());
+    }
+  }
+
+  @Test
+  void shouldSequenceAnOperationWhoseSessionCloseAlreadyWaitsBehindIt() {
+    ScriptedService service = new ScriptedService();
+    try (LonePrimary primary = new LonePrimary(directory, service)) {
+      primary.open(5);
+      primary.offer(5, 1, OPERATION);
+      primary.hear(ingress -> ingress.onSessionClose(5));
+      primary.pass(LonePrimary.TURN_NS);
+
+      assertEquals(List.of("open 5", "operation 5.1", "close 5"), service.told);
     }
   }
 }

@@ -77,4 +77,27 @@ class ReplicateStageTest {
       assertEquals(LongStream.rangeClosed(1, 9).boxed().toList(), primary.live);
     }
   }
+
+  @Test
+  void shouldSendTheJournalsLastBatchOnlyIfItIsNext() {
+    try (LonePrimary primary = new LonePrimary(directory, new ScriptedService())) {
+      primary.adoptWith(new Member(1, 3));
+      primary.open(5);
+      primary.offer(5, 1, OPERATION);
+      primary.pass(LonePrimary.TURN_NS);
+      primary.open(6);
+      primary.pass(LonePrimary.TURN_NS);
+
+      primary.isNetworkFull = true;
+      for (int n = 2; n <= 3; n++) {
+        primary.offer(5, n, OPERATION);
+        primary.pass(LonePrimary.TURN_NS);
+      }
+      primary.isNetworkFull = false;
+      primary.pass(LonePrimary.TURN_NS);
+
+      assertEquals(List.of(3L, 4L, 5L, 6L, 7L), primary.live);
+      assertEquals(List.of(1, 2), primary.batches);
+    }
+  }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.state.WindowField;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.record.RecordFlyweight;
@@ -12,6 +13,8 @@ import io.hotpair.journal.sbe.RecordKind;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OperationRingTest {
   private static final int SIZE = 64;
@@ -34,10 +37,7 @@ class OperationRingTest {
 
   @Test
   void shouldTakeNoOperationOfAClientIntoTheLastQuarter() {
-    int taken = 0;
-    while (publisher.operation(1, taken + 1L, bytes, 0, 8)) {
-      taken++;
-    }
+    long taken = fillWithOperations();
     assertTrue(taken >= SIZE / 2 && taken <= SIZE * 3 / 4 + 1, "operations taken: " + taken);
     assertTrue(publisher.record(record(), false), "a record still finds room");
     assertFalse(publisher.operation(1, taken + 1L, bytes, 0, 8));
@@ -57,6 +57,47 @@ class OperationRingTest {
       ring.replicated().set(position);
       ring.applied().set(position);
     }
+  }
+
+  @Test
+  void shouldKeepSlotsForQueuedTimers() {
+    ProducerQueues queues = new ProducerQueues(ring);
+    long free = ring.freeForClients();
+    for (int id = 1; id <= 10; id++) {
+      queues.forTimers().offer(RecordKind.TIMER, id, bytes, Long.BYTES);
+    }
+    assertEquals(free - 10, ring.freeForClients());
+
+    assertEquals(free - 10, fillWithOperations());
+    assertEquals(10, queues.poll());
+  }
+
+  @Test
+  void shouldRefuseASessionButOpenNoneWhileOperationsFillTheRing() {
+    long taken = fillWithOperations();
+
+    assertFalse(publisher.sessionOpen(2, 7, "channel"));
+    publisher.refusal(2, RefusalCause.SESSION_LIMIT, 7, "channel");
+
+    assertEquals(taken, ring.lastPublished());
+    assertTrue(new WaitingRequests(ring).hasOpening(2));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {WindowField.ABSENT, 32})
+  void shouldStateASessionsWindowInItsOpening(int window) {
+    publisher.sessionOpen(2, 7, "channel", window);
+
+    RingSlot slot = ring.slot(0);
+    assertEquals(window, WindowField.ofOpening(slot.buffer(), slot.offset(), slot.length()));
+  }
+
+  private long fillWithOperations() {
+    long taken = 0;
+    while (publisher.operation(1, taken + 1, bytes, 0, 8)) {
+      taken++;
+    }
+    return taken;
   }
 
   private static UnsafeBuffer payload(RingSlot slot) {

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests T4: a run shares one slot, but every bound counts its operations. */
 class RunsInTheRingTest {
@@ -38,7 +40,7 @@ class RunsInTheRingTest {
 
   @Test
   void shouldGiveALongOperationASlotOfItsOwn() {
-    Offers offers = ClientBatch.ofLengths(SESSION, 1, 0, 253, 254, 8, 8);
+    Offers offers = ClientBatch.ofLengths(SESSION, 1, 0, 253, 254, 253, 8);
     List<Integer> counts = new ArrayList<>();
     while (!offers.isEmpty()) {
       publisher.operations(offers, Integer.MAX_VALUE);
@@ -75,6 +77,17 @@ class RunsInTheRingTest {
     assertFalse(waiting.hasOpening(SESSION));
     ring.applied().set(ring.lastPublished());
     assertFalse(waiting.hasName(SESSION, request));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, 5, 3", "6, 7, 1", "7, 8, 0", "20, 8, 0"})
+  void shouldSkipTheOffersUpToAClientSequence(long last, long next, int left) {
+    Offers offers = ClientBatch.of(SESSION, 5, 3);
+
+    offers.skipThrough(last);
+
+    assertEquals(next, offers.clientSequence());
+    assertEquals(left, offers.count());
   }
 
   /** The ring stays full, so each freed position is written again at once. */
