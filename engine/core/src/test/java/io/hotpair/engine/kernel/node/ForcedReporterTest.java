@@ -25,7 +25,7 @@ class ForcedReporterTest {
     PeerOutput output =
         Silent.except(PeerOutput.class, (name, any) -> reportedMs.add(rig.nowNs / MS));
     ForcedReporter reporter = new ForcedReporter(rig.protocol, output, durability);
-    reporter.onTick(RULES, rig.nowNs = 99 * MS); // it has no view yet
+    reporter.onTick(RULES, 99 * MS); // it has no view yet
 
     rig.view(LogRig.view(1, 1, 1, LogRig.SELF, namedIncarnation, 1, 11));
     for (rig.nowNs = 100 * MS; rig.nowNs < 200 * MS; rig.nowNs += MS) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.node.LonePrimary;
 import io.hotpair.engine.kernel.node.ScriptedService;
+import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.record.BatchWriter;
 import io.hotpair.journal.record.RecordFlyweight;
@@ -14,7 +15,10 @@ import io.hotpair.journal.record.RecordLayout;
 import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.RecordKind;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,15 +99,40 @@ class RecordFeedTest {
     assertEquals(held + taken, node.kinds().size());
   }
 
-  /** Delivers 50 operations of the new epoch, starting at a client sequence. */
   private boolean giveBatch(int first) {
+    BatchWriter batch = batchFrom(first);
+    return node.node.peerInbox().onLiveRecord(batch.seal(), 0, batch.length());
+  }
+
+  /** Encodes 50 operations of the new epoch, starting at a client sequence. */
+  private BatchWriter batchFrom(int first) {
     BatchWriter batch = new BatchWriter();
     for (int n = first; n < first + 50; n++) {
       int length = encode(held + n);
       writer.stamp(2, held + n, 0).seal();
       assertTrue(batch.add(new RecordFlyweight().wrap(record, 0, length)));
     }
-    return node.node.peerInbox().onLiveRecord(batch.seal(), 0, batch.length());
+    return batch;
+  }
+
+  @Test
+  void shouldTakeARemoteClientsBatchAsOneRunAndCountEachOperation() {
+    node.hearEpochStart();
+    held++;
+    OperationRing ring = new OperationRing(128, 512);
+    List<Long> seen = new ArrayList<>();
+    RecordFeed feed =
+        new RecordFeed(
+            ring, node.node.protocol(), (stage, session, number, at) -> seen.add(number));
+    BatchWriter batch = batchFrom(1);
+
+    assertTrue(feed.onLive(batch.seal(), 0, batch.length()));
+
+    assertEquals(50, ring.slot(0).count());
+    assertEquals(LongStream.rangeClosed(1, 50).boxed().toList(), seen);
+    assertEquals(50, feed.receivedRecords());
+    assertTrue(feed.receivedBytes() >= 50L * OPERATION.capacity());
+    assertEquals(0, feed.inProcessSequence());
   }
 
   @Test
