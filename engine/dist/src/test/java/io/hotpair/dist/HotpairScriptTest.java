@@ -297,5 +297,7 @@ class HotpairScriptTest {
       throws IOException, InterruptedException {
     javaOptions = "-XX:ActiveProcessorCount=" + processors;
     assertEquals(isQuickCompilerOnly, run("drill").contains("-XX:TieredStopAtLevel=1"));
+    assertEquals(isQuickCompilerOnly, run("simulate").contains("-XX:TieredStopAtLevel=1"));
+    assertFalse(run("simulate", "--seeds=9").contains("-XX:TieredStopAtLevel=1"));
   }
 }

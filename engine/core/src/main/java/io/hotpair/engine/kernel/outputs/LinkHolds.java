@@ -133,6 +133,11 @@ public final class LinkHolds {
     }
   }
 
+  /** Returns whether a confirmation has arrived that the holds do not reflect yet. Thread-safe. */
+  public boolean hasQueuedConfirmations() {
+    return !arrived.isEmpty();
+  }
+
   /**
    * Handles the queued confirmations. The log must have all outputs of the streams.
    *

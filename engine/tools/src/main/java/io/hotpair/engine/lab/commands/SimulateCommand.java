@@ -7,7 +7,9 @@ import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.flow.SentOperation;
 import io.hotpair.engine.lab.simulator.InjectedBugResult;
 import io.hotpair.engine.lab.simulator.MinimizedRun;
+import io.hotpair.engine.lab.simulator.RunQueue;
 import io.hotpair.engine.lab.simulator.SeedRange;
+import io.hotpair.engine.lab.simulator.SeedRuns;
 import io.hotpair.engine.lab.simulator.SimRunResult;
 import io.hotpair.engine.lab.simulator.SimulationReport;
 import io.hotpair.engine.lab.simulator.Simulator;
@@ -28,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,7 +48,8 @@ import picocli.CommandLine.Option;
     })
 public final class SimulateCommand extends Subcommand {
   private static final int MOST_FAILURES_SHOWN = 5;
-  private static final int FIRST_SEEDS = 20;
+  private static final int FIRST_TURNS = 20;
+  private static final int MOST_DEFAULT_THREADS = 4;
   private static final long PROGRESS_INTERVAL = 5_000;
 
   /** A long-life run takes about as long as this many other runs. */
@@ -114,9 +118,11 @@ public final class SimulateCommand extends Subcommand {
   @Option(
       names = "--threads",
       paramLabel = "N",
-      description = "Number of concurrent runs (default: ${DEFAULT-VALUE}).",
-      defaultValue = "1")
-  private int threads;
+      description =
+          "Number of concurrent runs (default: one for each processor, at most "
+              + MOST_DEFAULT_THREADS
+              + "; 1 with your own service).")
+  private Integer threads;
 
   @Option(
       names = "--twice",
@@ -147,8 +153,6 @@ public final class SimulateCommand extends Subcommand {
               + "simulator chooses the faults and the cluster size that provoke each bug.")
   private boolean isBreaks;
 
-  private record Batch(SimulationOptions options, SeedRange range, SimulationReport report) {}
-
   @Override
   public Integer call() {
     if (isBreaks) {
@@ -157,11 +161,13 @@ public final class SimulateCommand extends Subcommand {
     Map<RunKind, Long> runs = new EnumMap<>(RunKind.class);
     Reached reached = new Reached();
     long failed = 0;
-    List<Batch> batches = batches();
-    runFirstSeeds(batches);
-    for (Batch batch : batches) {
-      failed += finish(batch, reached);
-      runs.merge(batch.options().kind(), batch.range().count(), Long::sum);
+    List<SeedRuns> batches = batches();
+    try (RunQueue queue = new RunQueue(threads())) {
+      startFirstSeeds(batches, queue);
+      for (SeedRuns batch : batches) {
+        failed += finish(batch, queue, reached);
+        runs.merge(batch.options().kind(), batch.range().count(), Long::sum);
+      }
     }
     reached.table().forEach(this::printLine);
     StringJoiner byKind = new StringJoiner(", ");
@@ -187,10 +193,10 @@ public final class SimulateCommand extends Subcommand {
    * Returns the options for each combination of run kind and cluster size that is to be simulated.
    * All combinations are validated before any run starts.
    */
-  private List<Batch> batches() {
+  private List<SeedRuns> batches() {
     Set<Fault> allowed = faults.isEmpty() ? Fault.all() : EnumSet.copyOf(faults);
     Set<RunKind> selected = EnumSet.copyOf(kinds);
-    List<Batch> batches = new ArrayList<>();
+    List<SeedRuns> batches = new ArrayList<>();
     try {
       UserService userService = userService();
       for (RunKind kind : selected) {
@@ -200,9 +206,8 @@ public final class SimulateCommand extends Subcommand {
           for (int watchdogCount : watchdogs) {
             SimulationOptions options =
                 new SimulationOptions(kind, nodeCount, watchdogCount, allowed, userService);
-            batches.add(
-                new Batch(
-                    options, new SeedRange(from, count, threads, isTwice), new SimulationReport()));
+            SeedRange range = new SeedRange(from, count, threads(), isTwice);
+            batches.add(new SeedRuns(range, options, printer(options, count)));
           }
         }
       }
@@ -212,42 +217,47 @@ public final class SimulateCommand extends Subcommand {
     return batches;
   }
 
-  /** Lets the kinds of run take turns, so that a bug that only the last kind finds shows early. */
-  private void runFirstSeeds(List<Batch> batches) {
-    for (long done = 0; done < FIRST_SEEDS; done += threads) {
-      for (Batch batch : batches) {
-        if (batch.options().kind() != RunKind.LONG_LIFE) {
-          runNext(batch, threads);
-        }
+  /** A user's service may have static state, which concurrent runs would share. */
+  private int threads() {
+    if (threads != null) {
+      return threads;
+    }
+    int processors = Runtime.getRuntime().availableProcessors();
+    return hasUserService() ? 1 : Math.min(processors, MOST_DEFAULT_THREADS);
+  }
+
+  private Consumer<SimRunResult> printer(SimulationOptions options, long count) {
+    AtomicLong done = new AtomicLong();
+    return result -> {
+      if (result.isFailed()) {
+        printLine(oneLine(result, options));
+      } else if (done.incrementAndGet() % PROGRESS_INTERVAL == 0) {
+        printf("%s: %d of %d seeds%n", options.label(), done.get(), count);
       }
+    };
+  }
+
+  /** Lets the kinds of run take turns, so that a bug that only the last kind finds shows early. */
+  private static void startFirstSeeds(List<SeedRuns> batches, RunQueue queue) {
+    for (int turn = 0; turn < FIRST_TURNS; turn++) {
+      batches.forEach(batch -> batch.startEarly(queue, seedsPerTurn(batch.options().kind())));
     }
   }
 
-  private void runNext(Batch batch, long most) {
-    SimulationOptions options = batch.options();
-    AtomicLong done = new AtomicLong(batch.report().seeds());
-    long count = Math.min(most, batch.range().count() - done.get());
-    if (count == 0) {
-      return;
-    }
-    Simulator.run(
-        new SeedRange(from + done.get(), count, threads, isTwice),
-        options,
-        batch.report(),
-        result -> {
-          if (result.isFailed()) {
-            printLine(oneLine(result, options));
-          } else if (done.incrementAndGet() % PROGRESS_INTERVAL == 0) {
-            printf("%s: %d of %d seeds%n", options.label(), done.get(), batch.range().count());
-          }
-        });
+  /** Quick kinds run more seeds, so that the slow kinds do not take most of the time. */
+  private static int seedsPerTurn(RunKind kind) {
+    return switch (kind) {
+      case TRANSIENT -> 3;
+      case PERMANENT, RECOVERY -> 2;
+      case SYSTEM, SITE_SWITCH, SITE_LOSS -> 1;
+      case LONG_LIFE -> 0;
+    };
   }
 
   /** Runs the remaining seeds of a batch, and returns the number of its failed runs. */
-  private int finish(Batch batch, Reached reached) {
-    runNext(batch, Long.MAX_VALUE);
+  private int finish(SeedRuns batch, RunQueue queue, Reached reached) {
     SimulationOptions options = batch.options();
-    SimulationReport report = batch.report();
+    SimulationReport report = batch.finish(queue);
     report.addReachedTo(reached);
     List<SimRunResult> failures = report.failures();
     failures.stream()
@@ -264,8 +274,7 @@ public final class SimulateCommand extends Subcommand {
    * can use.
    */
   private UserService userService() {
-    if (!serviceOptions.isGiven()
-        && !spec.commandLine().getParseResult().hasMatchedOption("--from-snapshot")) {
+    if (!hasUserService()) {
       return UserService.NONE;
     }
     ServiceKind kind = ServiceKind.of(serviceOptions.over(Settings.defaults()));
@@ -275,6 +284,11 @@ public final class SimulateCommand extends Subcommand {
           kind::newService,
           new UserOperations(SentOperation.allOf(source), kind.link(), start.copyFor(kind)));
     }
+  }
+
+  private boolean hasUserService() {
+    return serviceOptions.isGiven()
+        || spec.commandLine().getParseResult().hasMatchedOption("--from-snapshot");
   }
 
   private static String oneLine(SimRunResult result, SimulationOptions options) {

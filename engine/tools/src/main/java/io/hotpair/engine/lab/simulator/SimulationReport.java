@@ -23,9 +23,8 @@ public final class SimulationReport {
   private long digest;
   private long tookNs;
 
-  synchronized void add(SimRunResult result, int timesRun) {
+  synchronized void add(SimRunResult result) {
     seeds++;
-    runs += timesRun;
     simulatedNs += result.totals().simulatedNs();
     answered += result.totals().answered();
     result.totals().counts().forEach((what, count) -> counts.merge(what, count, Long::sum));
@@ -36,7 +35,9 @@ public final class SimulationReport {
     }
   }
 
-  synchronized void took(long ns) {
+  /** Counts one execution of a seed, with its share of the elapsed time. */
+  synchronized void onRun(long ns) {
+    runs++;
     tookNs += ns;
   }
 

@@ -24,89 +24,27 @@ import io.hotpair.engine.lab.simulator.scripts.Scenarios;
 import io.hotpair.engine.lab.simulator.scripts.SiteChanges;
 import io.hotpair.engine.lab.simulator.scripts.Systems;
 import io.hotpair.engine.lab.simulator.service.UserService;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** Executes simulation runs. */
 public final class Simulator {
-  private static final String SAME_TRACE = "same-seed-same-trace";
-
   private Simulator() {}
 
   /**
    * Runs a range of seeds and returns the results.
    *
-   * @param onResult a callback that receives the result of each run. The callback must be
-   *     thread-safe if the range specifies several threads.
+   * @param onResult a callback that receives the result of each run, in the order of the seeds.
    */
   public static SimulationReport run(
       SeedRange seeds, SimulationOptions options, Consumer<SimRunResult> onResult) {
-    SimulationReport report = new SimulationReport();
-    run(seeds, options, report, onResult);
-    return report;
-  }
-
-  /** Runs a range of seeds, and adds the results to a report. */
-  public static void run(
-      SeedRange seeds,
-      SimulationOptions options,
-      SimulationReport report,
-      Consumer<SimRunResult> onResult) {
-    AtomicLong next = new AtomicLong(seeds.from());
-    long begunNs = System.nanoTime();
-    List<Thread> threads = new ArrayList<>();
-    for (int i = 1; i < seeds.threads(); i++) {
-      Thread thread =
-          new Thread(() -> runSome(seeds, options, next, report, onResult), "simulator-" + i);
-      thread.start();
-      threads.add(thread);
+    try (RunQueue queue = new RunQueue(seeds.threads())) {
+      return new SeedRuns(seeds, options, onResult).finish(queue);
     }
-    runSome(seeds, options, next, report, onResult);
-    for (Thread thread : threads) {
-      join(thread);
-    }
-    report.took(System.nanoTime() - begunNs);
-  }
-
-  private static void join(Thread thread) {
-    try {
-      thread.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while worlds were running", e);
-    }
-  }
-
-  private static void runSome(
-      SeedRange seeds,
-      SimulationOptions options,
-      AtomicLong next,
-      SimulationReport report,
-      Consumer<SimRunResult> onResult) {
-    long end = seeds.from() + seeds.count();
-    for (long seed; (seed = next.getAndIncrement()) < end; ) {
-      SimRunResult result = trace(seed, options, 0);
-      if (seeds.isTwice()) {
-        SimRunResult second = trace(seed, options, 0);
-        result = same(result, second);
-      }
-      report.add(result, seeds.isTwice() ? 2 : 1);
-      onResult.accept(result);
-    }
-  }
-
-  private static SimRunResult same(SimRunResult first, SimRunResult second) {
-    if (first.isFailed() || first.traceDigest() == second.traceDigest()) {
-      return first;
-    }
-    return first.failedWith(
-        new Violation(SAME_TRACE, "two runs of seed " + first.seed() + " differ"));
   }
 
   /**

@@ -14,6 +14,7 @@ public enum Situation {
   DEATH_DURING_FSYNC("a process dies during an fsync"),
   APPEND_DURING_FSYNC("a log grows during its background fsync"),
   RECORD_AHEAD_OF_FSYNC("a node appends a record that the primary is still fsyncing"),
+  FORCED_PEER_RETURNS_UNFORCED("a forced primary serves with a member that is no longer forced"),
   SNAPSHOT_INSTALLED("a joining replica installs the primary's snapshot"),
   INSTANCE_REPLACED("a node replaces its service instance for the primary's snapshot"),
   USED_INSTANCE_RESTORED("an embedded replica reads the primary's snapshot into a used instance"),
@@ -42,6 +43,7 @@ public enum Situation {
   FORCED_PROMOTION("an operator promotes a stale node"),
   LOSS_REPORTED("the service learns that history may be lost"),
   LINK_STOPPED("a link stops"),
+  LINK_CONFIRMS_LESS("a link confirms fewer outputs than its source has released"),
   LINK_MOVED("an operator moves a link"),
   STANDING_BACKLOG("clients log in and subscribe during a standing backlog");
 

@@ -288,7 +288,7 @@ public final class Checks {
     }
     if (committed > checkedCommitted[id]) {
       checkHolds(node, committed);
-      DurabilityChecks.onCommitted(sim, node, committed);
+      node.durabilityChecks().onCommitted(committed);
       sim.event(node.name(), "has committed #", committed);
     }
     checkedCommitted[id] = committed;
@@ -331,7 +331,8 @@ public final class Checks {
             node.name() + " has committed " + committed + ", but " + member + " held only " + held);
       }
       long fsynced = process.past().maxFsynced(member.incarnation());
-      if (isMember && process.durability() == Durability.FORCED && fsynced < committed) {
+      Durability mode = process.past().durabilityOf(member.incarnation());
+      if (isMember && mode == Durability.FORCED && fsynced < committed) {
         throw new Violation(
             "committed-is-fsynced",
             node.name()

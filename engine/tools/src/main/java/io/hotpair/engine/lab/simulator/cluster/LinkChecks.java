@@ -32,7 +32,7 @@ final class LinkChecks {
   private static final long SESSION_ID = LinkSession.idOf(SimLink.NAME);
   private static final String ONE_HISTORY = "links-follow-one-history";
 
-  private static final String HOLD = "links-hold-their-outputs";
+  static final String HOLD = "links-hold-their-outputs";
 
   private final SimLink link;
   private final SimRun source;

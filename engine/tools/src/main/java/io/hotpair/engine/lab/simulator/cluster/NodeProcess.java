@@ -13,6 +13,7 @@ import io.hotpair.engine.internal.storage.NodeStorage;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.NodeSetup;
+import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.FollowedRegister;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.StoredRegister;
@@ -56,6 +57,8 @@ final class NodeProcess {
   private final SimRandom random;
   private final HostClocks clocks;
   private final TimestampCheck timestamps;
+  private final Durability durability;
+  private final DurabilityChecks durabilityChecks;
   private Journal journal;
   private NodeTrace trace;
   private Node pipeline;
@@ -74,6 +77,8 @@ final class NodeProcess {
     this.random = random;
     clocks = new HostClocks(node.id(), node::wallNs, node::monotonicNs);
     timestamps = new TimestampCheck(sim, node, clocks);
+    durability = sim.nextDurability(node.id());
+    durabilityChecks = new DurabilityChecks(sim, node);
   }
 
   private long readClock() {
@@ -97,7 +102,7 @@ final class NodeProcess {
                 sim.parameters().protocolSettings(),
                 sim.parameters()
                     .pipelineSettings(
-                        node.id(), node.configuration(), maxClients, sim.capacities())),
+                        durability, node.configuration(), maxClients, sim.capacities())),
             node.services().newLiveService(),
             new NodePorts(
                 journal,
@@ -287,6 +292,14 @@ final class NodeProcess {
 
   StorageTasks storage() {
     return storage;
+  }
+
+  Durability durability() {
+    return durability;
+  }
+
+  DurabilityChecks durabilityChecks() {
+    return durabilityChecks;
   }
 
   HostClocks clocks() {

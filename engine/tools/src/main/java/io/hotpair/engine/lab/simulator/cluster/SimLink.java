@@ -3,6 +3,7 @@ package io.hotpair.engine.lab.simulator.cluster;
 import io.hotpair.engine.kernel.model.Lineage;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.engine.lab.simulator.network.Frame;
 import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.lab.simulator.service.Forwarded;
@@ -28,8 +29,7 @@ public final class SimLink {
   /** The latest host at each of the target's endpoints in the source's network. */
   private final Map<Integer, LinkHost> hosts = new HashMap<>();
 
-  private final Map<SimNode, LinkHolds> holds = new HashMap<>();
-  private final Map<SimNode, Long> heldFrom = new HashMap<>();
+  private final Map<SimNode, HoldCheck> holds = new HashMap<>();
   private long sourceId = RunParameters.CLUSTER_ID;
 
   SimLink(SimRun source, SimRun target, SimRandom random) {
@@ -53,23 +53,27 @@ public final class SimLink {
   /** Creates the holds of a starting process of the source. */
   LinkHolds newHolds(SimNode node) {
     LinkHolds created = new LinkHolds(List.of(HOLD_NAME), source.capacities());
-    holds.put(node, created);
-    heldFrom.put(node, created.heldFrom());
+    holds.put(node, new HoldCheck(this, node, created));
     return created;
   }
 
   /** Call this after each step of a source's node. */
   void checkHold(SimNode node) {
-    long now = holds.get(node).heldFrom();
-    long before = heldFrom.put(node, now);
-    checks.onReleased(node, before, now - 1);
+    holds.get(node).afterDutyCycle();
+  }
+
+  /** Notes a confirmation that a source's node has received. */
+  void onConfirmation(SimNode node, Frame frame) {
+    if (!node.isObserver()) {
+      holds.get(node).onConfirmation(frame);
+    }
   }
 
   /** Returns whether no member of the source holds an output for this link. */
   boolean isHoldReleased() {
     return source.watchdog().view().members().stream()
         .map(source::processOf)
-        .allMatch(node -> holds.get(node).heldFrom() > node.pipeline().outputs().said());
+        .allMatch(node -> holds.get(node).isReleased());
   }
 
   /** Gives a starting process of the target its subscriber. */

@@ -172,7 +172,7 @@ public final class SimNode {
   private void beforeFsync() {
     noteIncarnation();
     process.checkTimestamps();
-    DurabilityChecks.beforeFsync(sim, this);
+    durabilityChecks().beforeFsync();
     sim.checks().afterStep(this);
   }
 
@@ -222,6 +222,9 @@ public final class SimNode {
     }
     sim.checks().onStart(this);
     sim.event(name, "starts, journal from # to #", disk.first(), disk.last());
+    if (durability() != sim.parameters().durability(id)) {
+      sim.line(name, "has the durability " + durability());
+    }
     nextNs = localNs() + random.about(sim.parameters().stepNs());
   }
 
@@ -268,7 +271,7 @@ public final class SimNode {
     long given = protocol().incarnation();
     if (given != past.incarnation()) {
       past.onEnd(disk.last());
-      past.onRegistered(given, disk);
+      past.onRegistered(given, disk, durability());
       sim.event(name, "is registered as incarnation #", given);
     }
   }
@@ -437,8 +440,13 @@ public final class SimNode {
     return process.clocks();
   }
 
+  /** Returns the mode of the running process, or else of the last one. */
   public Durability durability() {
-    return sim.parameters().durability(id);
+    return process == null ? sim.parameters().durability(id) : process.durability();
+  }
+
+  DurabilityChecks durabilityChecks() {
+    return process.durabilityChecks();
   }
 
   public int id() {

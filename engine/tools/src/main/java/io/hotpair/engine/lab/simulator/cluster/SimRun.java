@@ -1,6 +1,7 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.Reached;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
@@ -46,6 +47,9 @@ public final class SimRun {
 
   public static final int SEED_WITH_A_NAME = 2;
 
+  /** In one of this many runs, each launch of a node draws its own durability mode. */
+  private static final int ONE_WITH_CHANGING_DURABILITY = 3;
+
   private static final long POLL_NS = 2_000_000;
 
   private final long seed;
@@ -75,6 +79,10 @@ public final class SimRun {
   private final SimLiveness liveness;
   private final SimRandom others;
   private final boolean hasObserver;
+
+  /** Draws the durability mode of each launch, or is null if the modes are fixed. */
+  private final SimRandom modes;
+
   private final Endpoints endpoints;
   private final Map<String, Long> counts = new TreeMap<>();
   private final Reached reached = new Reached();
@@ -127,6 +135,11 @@ public final class SimRun {
             stress,
             injector::injects,
             random.split());
+    boolean isChanging = stress == null && seed % ONE_WITH_CHANGING_DURABILITY == 2;
+    modes =
+        isChanging
+            ? new SimRandom(Mix.of(seed, Mix.of(nodeCount, options.kind().ordinal())))
+            : null;
     capacities = new Capacities(parameters.sizes().capacities()::of, reached::add);
     endpoints = new Endpoints(nodeCount, parameters.clients(), options.allWatchdogs());
     network = new SimNetwork(endpoints.count(!name.isEmpty()), parameters, random.split());
@@ -160,6 +173,14 @@ public final class SimRun {
     if (hasObserver) {
       startAnother(nodeCount, newDisk(newHost()));
     }
+  }
+
+  /** Returns the mode for a node's next launch. Most are forced, so that fsyncs often overlap. */
+  Durability nextDurability(int nodeId) {
+    if (modes == null) {
+      return parameters.durability(nodeId);
+    }
+    return modes.happens(0.5) ? Durability.FORCED : modes.oneOf(Durability.values());
   }
 
   public SimHost newHost() {

@@ -21,6 +21,8 @@ import io.hotpair.transport.message.Recipients;
 import io.hotpair.transport.message.RecordAdapter;
 import io.hotpair.transport.message.RecordPublisher;
 import io.hotpair.transport.sbe.AnswerStatus;
+import io.hotpair.transport.sbe.ConfirmDecoder;
+import io.hotpair.transport.sbe.ForcedDecoder;
 import io.hotpair.transport.streams.NodeHandlers;
 import io.hotpair.transport.streams.NodeStreams;
 import java.util.EnumMap;
@@ -96,12 +98,19 @@ public final class SimStreams implements NodeStreams {
       return true;
     }
     Frame frame = sim.injector().arriving(node, sent);
-    return receivers.get(frame.stream()).receive(frame.clusterId(), frame.buffer());
+    if (frame.stream() == StreamType.CATCH_UP && frame.is(ForcedDecoder.TEMPLATE_ID)) {
+      node.durabilityChecks().onReport(frame);
+    }
+    boolean isTaken = receivers.get(frame.stream()).receive(frame.clusterId(), frame.buffer());
+    if (frame.is(ConfirmDecoder.TEMPLATE_ID) && frame.clusterId() == cluster.get()) {
+      sim.outgoingLink().ifPresent(link -> link.onConfirmation(node, frame));
+    }
+    return isTaken;
   }
 
   private SendResult sendControl(Frame original) {
     node.points().pass();
-    DurabilityChecks.onSending(sim, node, original);
+    node.durabilityChecks().onSending(original);
     Frame frame = sim.injector().leaving(node, original);
     if (frame != null) {
       sim.routes().sendToNodes(node.nic(), node.id(), frame, node.localNs());
@@ -118,7 +127,7 @@ public final class SimStreams implements NodeStreams {
     if (sim.faults().isBackPressured(node.id()) || isRefusedInsideRun(frame)) {
       return SendResult.BACK_PRESSURED;
     }
-    DurabilityChecks.onSending(sim, node, frame);
+    node.durabilityChecks().onSending(frame);
     sim.countBatch(
         frame.stream() == StreamType.CATCH_UP ? "catch-up batches" : "record batches", frame);
     sim.faults().splits().send(node, frame);

@@ -19,6 +19,7 @@ public final class SimSystem {
   private static final long DELIVERY_NS = 20_000_000_000L;
 
   private final RunKind kind;
+  private final boolean isFocused;
   private final List<SimRun> clusters;
   private final List<SimLink> links = new ArrayList<>();
 
@@ -31,6 +32,7 @@ public final class SimSystem {
       Trace trace) {
     SimRandom random = new SimRandom(Mix.of(seed, options.nodes()));
     kind = drawKind(random);
+    isFocused = stress != null;
     SimRun.Setup setup =
         new SimRun.Setup(options.with(kind), RunLimits.ALL, stress, injector, trace);
     SimTime time = new SimTime();
@@ -55,6 +57,11 @@ public final class SimSystem {
   /** Returns the kind of run whose faults both clusters have. */
   public RunKind kind() {
     return kind;
+  }
+
+  /** Returns whether the run is part of the search for an injected bug. */
+  public boolean isFocused() {
+    return isFocused;
   }
 
   public List<SimRun> clusters() {

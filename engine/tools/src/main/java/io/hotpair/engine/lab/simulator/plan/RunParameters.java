@@ -241,7 +241,7 @@ public final class RunParameters {
   }
 
   public PipelineSettings pipelineSettings(
-      int nodeId, ClusterConfiguration configuration, int maxClients, Capacities capacities) {
+      Durability mode, ClusterConfiguration configuration, int maxClients, Capacities capacities) {
     Sizes.Pipeline drawn = sizes.pipeline();
     return new PipelineSettings(
         drawn.ringSize(),
@@ -249,7 +249,7 @@ public final class RunParameters {
         configuration,
         maxClients,
         sessionTimeoutNs,
-        durability(nodeId),
+        mode,
         new PipelineSettings.Waits(
             drawn.sendPatienceNs(), ackHoldNs, secondAnswerNs, drawn.turnNs(), drawn.backlogNs()),
         capacities);
@@ -312,6 +312,7 @@ public final class RunParameters {
     return clients;
   }
 
+  /** Returns the mode of a node, unless each launch draws its own. */
   public Durability durability(int nodeId) {
     return nodeId == mappedId ? Durability.MAPPED : durability;
   }

@@ -48,6 +48,10 @@ public final class Systems {
     }
     system.heal();
     QuietHours.run(someCluster(), random.split());
+    SimRandom ofLoss = new SimRandom(any.nowNs());
+    if (system.kind() == RunKind.RECOVERY && !system.isFocused() && ofLoss.happens(0.7)) {
+      loseConfirmedOutputs(ofLoss.oneOf(system.links()), ofLoss);
+    }
     if (random.happens(0.1)) {
       SimLink link = random.oneOf(system.links());
       link.replaceSource(random.happens(0.5));
@@ -59,6 +63,22 @@ public final class Systems {
     }
     system.requireDelivery();
     system.requireRelease();
+  }
+
+  /**
+   * A target loses outputs that it has confirmed, while its source keeps running. The source must
+   * hold them again, unless it has pruned them.
+   */
+  private void loseConfirmedOutputs(SimLink link, SimRandom ofLoss) {
+    Recoveries target = new Recoveries(link.target(), ofLoss);
+    target.loseResultsOf(
+        () -> {
+          link.source().clients()[0].offerMore(LOST_OPERATIONS);
+          any.runFor(2 * MEAN_PAUSE_NS);
+        });
+    target.bringBack();
+    target.settle();
+    system.requireDelivery();
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.simulator.storage;
 
+import io.hotpair.engine.kernel.node.membership.Durability;
 import java.util.Collection;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -13,6 +14,7 @@ public final class IncarnationHistory {
   private final Long2LongHashMap maxAppended = new Long2LongHashMap(-1);
   private final Long2LongHashMap maxFsynced = new Long2LongHashMap(-1);
   private final Long2ObjectHashMap<SimDisk> disks = new Long2ObjectHashMap<>();
+  private final Long2ObjectHashMap<Durability> modes = new Long2ObjectHashMap<>();
   private long incarnation;
   private long foundLast;
   private long lostRecordsAs;
@@ -22,8 +24,9 @@ public final class IncarnationHistory {
     foundLast = last;
   }
 
-  public void onRegistered(long given, SimDisk disk) {
+  public void onRegistered(long given, SimDisk disk, Durability mode) {
     incarnation = given;
+    modes.put(given, mode);
     disks.put(given, disk);
   }
 
@@ -80,6 +83,11 @@ public final class IncarnationHistory {
   /** Returns every directory with which this process has been registered. */
   public Collection<SimDisk> disks() {
     return disks.values();
+  }
+
+  /** Returns the durability mode of the given incarnation. */
+  public Durability durabilityOf(long ofIncarnation) {
+    return modes.get(ofIncarnation);
   }
 
   /** Returns the directory that the given incarnation used. */
