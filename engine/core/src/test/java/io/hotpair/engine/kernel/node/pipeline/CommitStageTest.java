@@ -2,11 +2,21 @@ package io.hotpair.engine.kernel.node.pipeline;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.engine.internal.warmup.QuietEvents;
+import io.hotpair.engine.kernel.node.LogRig;
 import io.hotpair.engine.kernel.node.LonePrimary;
 import io.hotpair.engine.kernel.node.ScriptedService;
+import io.hotpair.engine.kernel.node.Silent;
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
+import io.hotpair.engine.kernel.node.ring.OperationRing;
+import io.hotpair.engine.kernel.node.ring.SlotPublisher;
+import io.hotpair.engine.kernel.node.ring.SlotState;
 import io.hotpair.engine.protocol.Member;
+import io.hotpair.journal.Journal;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,5 +43,27 @@ class CommitStageTest {
       assertEquals(List.of("open 5", "operation 5.1"), service.told);
       assertEquals(List.of("SESSION_OPENED 5.0", "OK 5.1"), primary.sent);
     }
+  }
+
+  @Test
+  void shouldDropOnlyTheSlotsAfterATruncationAndMoveTheOthers() {
+    OperationRing ring = new OperationRing(64, 512);
+    for (int at = 0; at < 3; at++) {
+      new SlotPublisher(ring).operation(5, at + 1, ScriptedService.operation(8, 0), 0, 16);
+      ring.slot(at).sequenced(1, at + 1, 0);
+      ring.slot(at).state(SlotState.JOURNALED);
+      ring.journaled().set(at);
+    }
+    ReplicaProtocol protocol = new LogRig().with(1, 2).start().protocol;
+    SequencedState sequenced =
+        new SequencedState(ring.clientSequences(), ring.linkPositions(), null, null);
+    Journal journal = Silent.except(Journal.class, (method, any) -> 3L);
+    NodePorts ports = new NodePorts(journal, null, null, new QuietEvents(), null);
+
+    assertEquals(1, new CommitStage(ring, protocol, sequenced, ports).cut(2));
+
+    assertEquals(
+        List.of(SlotState.MOVED, SlotState.MOVED, SlotState.DROPPED),
+        LongStream.range(0, 3).mapToObj(at -> ring.slot(at).state()).toList());
   }
 }

@@ -97,6 +97,7 @@ class JournalStageTest {
     ScriptedService service = new ScriptedService();
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.open(5);
+      primary.pass(LonePrimary.TURN_NS);
       primary.offer(5, 1, OPERATION);
       primary.hear(ingress -> ingress.onSessionClose(5));
       primary.pass(LonePrimary.TURN_NS);

@@ -70,6 +70,9 @@ class OperationRingTest {
 
     assertEquals(free - 10, fillWithOperations());
     assertEquals(10, queues.poll());
+    ring.applied().set(ring.lastPublished());
+    ring.replicated().set(ring.lastPublished());
+    assertEquals(free, ring.freeForClients());
   }
 
   @Test
