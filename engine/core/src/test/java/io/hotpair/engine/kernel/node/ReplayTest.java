@@ -42,6 +42,8 @@ class ReplayTest {
       for (int n = 1; n <= 3; n++) {
         primary.offer(5, n, ScriptedService.operation(8, 0));
         primary.pass(LonePrimary.TURN_NS);
+        assertEquals(
+            n == 1 ? null : stored.get(n - 2), primary.node.digestSample().get(SkipTable.NONE));
         primary.node.digestSample().request();
         assertNull(primary.node.digestSample().get(SkipTable.NONE));
         primary.node.apply();

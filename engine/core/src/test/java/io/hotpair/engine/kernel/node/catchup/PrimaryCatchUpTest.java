@@ -43,6 +43,7 @@ class PrimaryCatchUpTest {
   private final List<PeerMessage> sent = new ArrayList<>();
   private final List<String> unreadable = new ArrayList<>();
   private final List<String> frames = new ArrayList<>();
+  private final List<Integer> chunkLengths = new ArrayList<>();
   private final Surroundings around = new Surroundings();
   private final CatchUp catchUp =
       new CatchUp(
@@ -60,6 +61,7 @@ class PrimaryCatchUpTest {
   private boolean isTemporary;
   private boolean hasSnapshot = true;
   private int snapshotUsers;
+  private long snapshotLength = 1000;
   private long nowNs = SECOND_NS;
 
   private void pass(int seconds, boolean isJoinerAlive) {
@@ -117,6 +119,31 @@ class PrimaryCatchUpTest {
     room = 10;
     requestRecords(5, 8);
     assertEquals(List.of("5-8"), frames);
+  }
+
+  @Test
+  void shouldSendOnlyTheRequestedRangeOfASnapshotAndReleaseItWhenIdle() {
+    snapshotLength = 100_000;
+    catchUp.on(new PeerMessage.SnapshotRequest(JOINER, 0, 1, 0, 0, 4 * 7_992 + 100));
+    pass(1, true);
+    assertEquals(List.of(7_992, 7_992, 7_992, 7_992), chunkLengths);
+
+    pass(6, true);
+    assertEquals(List.of(7_992, 7_992, 7_992, 7_992, 100), chunkLengths);
+    assertEquals(1, snapshotUsers);
+    pass(1, true);
+    assertEquals(0, snapshotUsers);
+  }
+
+  @Test
+  void shouldKeepARequestThroughTenSecondsOfBackPressure() {
+    room = 1;
+    requestRecords(3, 20);
+    pass(10, true);
+    room = 1;
+    pass(1, true);
+
+    assertEquals(List.of("3-14", "15-20"), frames);
   }
 
   @Test
@@ -299,6 +326,7 @@ class PrimaryCatchUpTest {
 
     @Override
     public boolean snapshotPiece(Member replica, long epoch, SnapshotChunk chunk) {
+      chunkLengths.add(chunk.bytes().capacity());
       return true;
     }
 
@@ -328,7 +356,7 @@ class PrimaryCatchUpTest {
 
     @Override
     public long length() {
-      return 1000;
+      return snapshotLength;
     }
 
     @Override

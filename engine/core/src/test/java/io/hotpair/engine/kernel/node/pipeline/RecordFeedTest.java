@@ -157,6 +157,19 @@ class RecordFeedTest {
   }
 
   @Test
+  void shouldContinueASessionAfterItsLastRunOncePromoted() {
+    node.hearEpochStart();
+    held++;
+    giveBatch(1);
+    node.leadAlone();
+
+    node.offer(5, 51, OPERATION);
+    node.pass(LonePrimary.TURN_NS);
+
+    assertEquals(51, service.count("operation"));
+  }
+
+  @Test
   void shouldAcceptACatchUpBatchOfAnEarlierEpoch() {
     BatchWriter batch = new BatchWriter();
     for (int n = 1; n <= 3; n++) {

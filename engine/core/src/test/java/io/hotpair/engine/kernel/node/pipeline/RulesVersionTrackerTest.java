@@ -4,10 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.internal.warmup.QuietEvents;
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.node.LogRig;
 import io.hotpair.engine.kernel.node.LonePrimary;
 import io.hotpair.engine.kernel.node.ScriptedService;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.engine.kernel.node.ring.OperationRing;
+import io.hotpair.engine.kernel.node.ring.SlotPublisher;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.service.ReplicatedService;
@@ -87,6 +91,31 @@ class RulesVersionTrackerTest {
       primary.pass(4 * LonePrimary.TURN_NS);
       assertEquals(next, primary.node.replicated().rules());
     }
+  }
+
+  @Test
+  void shouldPublishOneRecordThatStatesTheSessionWindow() {
+    LogRig rig = new LogRig().start();
+    rig.view(LogRig.view(1, 1, LogRig.SELF, LogRig.SELF, LogRig.INCARNATION));
+    rig.journal(1);
+    rig.protocol.peers().expect(List.of(LogRig.SELF));
+    OperationRing ring = new OperationRing(64, 512);
+    RuleVersions newest = new RuleVersions(ReplicatedState.RULES, 1);
+    RulesVersionTracker tracker =
+        new RulesVersionTracker(
+            LogRig.SELF,
+            newest,
+            "test",
+            32,
+            rig.protocol,
+            new SlotPublisher(ring),
+            new QuietEvents());
+
+    tracker.onTick();
+    tracker.onTick();
+
+    assertEquals(0, ring.lastPublished());
+    assertEquals(32, ring.slot(0).clientSequence(), "this field has the window");
   }
 
   /** Returns the same service with a higher service version. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.state.OperationChecksums;
 import io.hotpair.engine.kernel.state.WindowField;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -93,6 +94,15 @@ class OperationRingTest {
 
     RingSlot slot = ring.slot(0);
     assertEquals(window, WindowField.ofOpening(slot.buffer(), slot.offset(), slot.length()));
+  }
+
+  @Test
+  void shouldTellARequestForChecksumsFromARepeatedOperation() {
+    publisher.repeatRequest(1, OperationChecksums.REQUEST);
+    publisher.repeatRequest(1, 1);
+
+    assertEquals(RepeatRequest.CHECKSUMS, RepeatRequest.of(ring.slot(0)));
+    assertEquals(RepeatRequest.ANSWER, RepeatRequest.of(ring.slot(1)));
   }
 
   private long fillWithOperations() {
