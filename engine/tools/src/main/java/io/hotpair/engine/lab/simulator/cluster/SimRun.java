@@ -136,10 +136,7 @@ public final class SimRun {
             injector::injects,
             random.split());
     boolean isChanging = stress == null && seed % ONE_WITH_CHANGING_DURABILITY == 2;
-    modes =
-        isChanging
-            ? new SimRandom(Mix.of(seed, Mix.of(nodeCount, options.kind().ordinal())))
-            : null;
+    modes = isChanging ? randomOfModes(seed, options) : null;
     capacities = new Capacities(parameters.sizes().capacities()::of, reached::add);
     endpoints = new Endpoints(nodeCount, parameters.clients(), options.allWatchdogs());
     network = new SimNetwork(endpoints.count(!name.isEmpty()), parameters, random.split());
@@ -173,6 +170,11 @@ public final class SimRun {
     if (hasObserver) {
       startAnother(nodeCount, newDisk(newHost()));
     }
+  }
+
+  @SuppressWarnings("EnumOrdinal") // any number that differs between the kinds will do
+  private static SimRandom randomOfModes(long seed, SimulationOptions options) {
+    return new SimRandom(Mix.of(seed, Mix.of(options.allNodes(), options.kind().ordinal())));
   }
 
   /** Returns the mode for a node's next launch. Most are forced, so that fsyncs often overlap. */
