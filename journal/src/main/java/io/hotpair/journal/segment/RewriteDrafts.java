@@ -5,6 +5,8 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -31,17 +33,21 @@ public final class RewriteDrafts {
 
   /** Gives a running node the time to write the deleted segments of a journal again. */
   public static void await(Path journalDirectory) {
-    long startNs = System.nanoTime();
+    await(journalDirectory, System::nanoTime, LockSupport::parkNanos);
+  }
+
+  static void await(Path journalDirectory, LongSupplier clock, LongConsumer park) {
+    long startNs = clock.getAsLong();
     long seenNs = startNs;
     for (long nowNs = startNs;
         nowNs - seenNs < QUIET_NS
             && nowNs - startNs < TIMEOUT_NS
             && !Thread.currentThread().isInterrupted();
-        nowNs = System.nanoTime()) {
+        nowNs = clock.getAsLong()) {
       if (hasDraft(journalDirectory)) {
         seenNs = nowNs;
       }
-      LockSupport.parkNanos(POLL_NS);
+      park.accept(POLL_NS);
     }
   }
 

@@ -358,7 +358,7 @@ public final class WritableSegments implements AutoCloseable {
   }
 
   /** Chronicle reports a file that vanishes in many ways, for example as a read-only queue. */
-  private static boolean mayBeDeletion(Throwable failure) {
+  static boolean mayBeDeletion(Throwable failure) {
     return failure != null
         && (failure instanceof NoSuchFileException
             || failure instanceof FileNotFoundException

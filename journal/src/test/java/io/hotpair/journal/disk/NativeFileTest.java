@@ -94,4 +94,9 @@ class NativeFileTest {
       assertTrue(file.write(0, 1000));
     }
   }
+
+  @Test
+  void shouldKnowNoLimitOfAFileSystemThatCountsNoInodes() {
+    assertEquals(-1, NativeFile.freeInodes(Path.of("/proc")));
+  }
 }

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 public class BatchTest {
   private final BatchWriter batch = new BatchWriter();
@@ -99,5 +101,37 @@ public class BatchTest {
       assertNotEquals(RecordCheck.OK, reader.load(new UnsafeBuffer(changed), 0, bytes.length));
       assertFalse(reader.next());
     }
+  }
+
+  @Test
+  void shouldFillABatchToItsLastByte() {
+    BatchWriter exact = new BatchWriter(23);
+    assertTrue(exact.add(operation(1, 1, 5, 7, 1, "abc")));
+    assertFalse(exact.add(operation(1, 2, 5, 7, 2, "defgh")));
+    assertTrue(exact.add(operation(1, 2, 5, 7, 2, "defg")));
+    exact.clear();
+    assertTrue(exact.add(operation(1, 3, 5, 7, 3, "x".repeat(100))), "the first always fits");
+
+    batch.growTo(PackLayout.MAX_LENGTH);
+    for (int n = 1; n <= 8; n++) {
+      assertEquals(n < 8, batch.add(operation(1, n, 5, 7, n, "x".repeat(1_024))));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0300ac0202, 302",
+    "0300ac, 46", // the entry ends in the sequence number
+    "01008100ff, 1",
+    "01008180808080808080808001, 1" // a varint has at most ten bytes
+  })
+  void shouldStateTheLastSequenceOfAnUnverifiedPack(String countAndRest, long last) {
+    byte[] pack = HexFormat.of().parseHex("424b00000000" + countAndRest);
+    assertEquals(last, PackLayout.statedLastSequence(new UnsafeBuffer(pack)));
+  }
+
+  @Test
+  void shouldStateTheSequenceOfARecordWithoutPayload() {
+    assertEquals(9, PackLayout.statedLastSequence(operation(1, 9, 5, 7, 1, "").buffer()));
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.journal.sbe.RecordKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -88,6 +89,9 @@ class RunTest {
     assertEquals(header.capacity(), RunLayout.putHeader(header, 0, length));
     assertArrayEquals(
         Arrays.copyOfRange(bytesOf(batch), start, batch.length() - length), header.byteArray());
+    int end = batch.length();
+    assertEquals(end, RunLayout.endOfEntry(bytesOf(batch), start, end, length));
+    assertEquals(-1, RunLayout.endOfEntry(bytesOf(batch), end, end, length));
   }
 
   @ParameterizedTest
@@ -95,5 +99,35 @@ class RunTest {
   void shouldLeaveAnyOtherEntryToTheReader(String entry) {
     byte[] bytes = HexFormat.of().parseHex(entry);
     assertEquals(-1, RunLayout.endOfEntry(bytes, 0, bytes.length, MAX_IN_RUN));
+  }
+
+  @Test
+  void shouldNotReadADifferenceInTimeAsPartOfALength() {
+    byte[] entry = Arrays.copyOf(new byte[] {0, 1}, 100);
+    assertEquals(-1, RunLayout.endOfEntry(entry, 0, entry.length, MAX_IN_RUN));
+  }
+
+  @Test
+  void shouldEndARunWithItsBatch() {
+    BatchWriter batch = new BatchWriter();
+    for (int n = 1; n <= 3; n++) {
+      RecordFlyweight single = BatchTest.operation(1, n, 5, 7, n, "op" + n);
+      assertEquals(List.of(1, 3), List.of(single.count(), single.runLength()));
+      batch.add(single);
+    }
+    BatchReader reader = (BatchReader) batch.records();
+    assertTrue(reader.next());
+    reader.extendToRun(10, 3);
+    assertEquals(
+        List.of(3, 13, 0), List.of(reader.count(), reader.runLength(), reader.remaining()));
+    RunCursor last = new RunCursor().wrap(reader, 2);
+    assertEquals(2, last.index());
+    assertEquals(RecordKind.OPERATION, last.kind());
+    assertEquals("op3", last.buffer().getStringWithoutLengthAscii(last.payloadOffset(), 3));
+
+    assertTrue(batch.records().next());
+    reader.clear();
+    reader.extendToRun(10, 3);
+    assertEquals(1, reader.count(), "discarded operations join no run");
   }
 }

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.directory.SkipFile;
+import io.hotpair.journal.manifest.BackupManifest;
+import io.hotpair.journal.manifest.BackupManifestCodec;
 import io.hotpair.journal.record.SkipTable.Skip;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,5 +62,26 @@ class SkipTableTest {
     Files.writeString(file, Files.readString(file).replace("2 9", "2 8"));
 
     assertTrue(assertThrows(JournalException.class, () -> SkipFile.read(journal)).isCorruption());
+  }
+
+  @Test
+  void shouldFindTheSkipsThatOnlyOneTableHas() {
+    SkipTable one = TABLE.with(List.of(new Skip(1, 3, 1)));
+    SkipTable other = TABLE.with(List.of(new Skip(2, 7)));
+    assertEquals(List.of(new Skip(1, 3, 1), new Skip(2, 7)), one.differenceFrom(other).rows());
+  }
+
+  @Test
+  void shouldBePartOfABackupManifest() {
+    EpochTable history = new EpochTable();
+    history.onRecord(1, 1);
+    history.restoreEnd(5);
+    SkipTable skips = TABLE.within(history);
+    BackupManifest.Source source = new BackupManifest.Source("test", 1, 1, 0);
+    BackupManifest manifest =
+        new BackupManifest(source, history, 9, List.of(), List.of(), List.of(), skips);
+    assertEquals(
+        List.of(new Skip(1, 3), new Skip(1, 5)),
+        BackupManifestCodec.decode(BackupManifestCodec.encode(manifest)).skips().rows());
   }
 }

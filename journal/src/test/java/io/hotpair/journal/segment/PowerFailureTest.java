@@ -2,6 +2,7 @@ package io.hotpair.journal.segment;
 
 import static io.hotpair.journal.JournalFixture.BLOCK_BYTES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,18 +11,24 @@ import io.hotpair.journal.JournalException;
 import io.hotpair.journal.JournalFiles;
 import io.hotpair.journal.JournalFixture;
 import io.hotpair.journal.directory.JournalReader;
+import io.hotpair.journal.disk.FileMapping;
 import io.hotpair.journal.record.BatchWriter;
+import io.hotpair.journal.record.RecordCheck;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.scan.JournalScan;
 import io.hotpair.journal.writer.ChronicleJournal;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reads journals of which only some pages, or not the whole length, have reached the disk. */
 class PowerFailureTest {
@@ -96,11 +103,32 @@ class PowerFailureTest {
       fixture.append(journal, 1, 10, 3_000);
     }
     Path segment = JournalFiles.segments(directory).get(0);
+    JournalFiles.flip(segment, 2_049, 40); // the index points to this record
     // Only the index leads past this hole.
     JournalFiles.zero(segment, JournalFiles.positionOf(segment, 10), PAGE);
 
     try (SegmentTailer tailer = SegmentTailer.open(segment, 1)) {
-      assertTrue(tailer.seek(3_000));
+      for (long sequence : new long[] {1_025, 2_050, 3_000}) {
+        assertTrue(tailer.seek(sequence));
+        assertEquals(RecordCheck.OK, tailer.next());
+        assertEquals(sequence, tailer.current().sequence());
+      }
+      assertFalse(tailer.seek(3_001));
+    }
+    try (var file = new RandomAccessFile(SegmentQueues.dataFile(segment).toFile(), "r");
+        FileMapping mapping = FileMapping.of(file)) {
+      assertEquals(MappedEntries.NONE, new MappedEntries(mapping).indexed(3), "an unused slot");
+    }
+    assertFalse(Files.readString(Path.of("/proc/self/maps")).contains(segment.toString()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', -1", "00000040, 4", "0400000001020304, 8", "0500000001020304, -1"})
+  void shouldFindAnEntryOnlyIfItEndsInTheFile(String content, long end) throws IOException {
+    Path data = Files.write(directory.resolve("data"), HexFormat.of().parseHex(content));
+    try (RandomAccessFile file = new RandomAccessFile(data.toFile(), "r");
+        FileMapping mapping = FileMapping.of(file)) {
+      assertEquals(end, new MappedEntries(mapping).endOf(0));
     }
   }
 

@@ -12,8 +12,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.JournalFixture;
+import io.hotpair.journal.directory.DirectoryLock;
 import io.hotpair.journal.directory.JournalReader;
+import io.hotpair.journal.directory.Membership;
 import io.hotpair.journal.directory.NodeIdentity;
+import io.hotpair.journal.record.BatchTest;
+import io.hotpair.journal.record.BatchWriter;
 import io.hotpair.journal.record.SkipTable;
 import io.hotpair.journal.segment.SegmentQueues;
 import io.hotpair.journal.segment.SegmentStore;
@@ -24,6 +28,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
@@ -270,6 +275,9 @@ class DeletedSegmentsTest {
     delete("/segments/00000004.*");
     journal.maintain();
     assertTrue(journal.rewriteDeleted());
+    journal.maintain();
+    assertEquals(List.of(), new SegmentStore(directory).list().superseded());
+    assertEquals(List.of(1L, 2L, 2L), JournalFixture.readEpochs(journal).subList(14, 17));
     append(2, 20);
     journal.prune(27);
     assertOnDisk(28, 37);
@@ -384,6 +392,10 @@ class DeletedSegmentsTest {
     journal.cut(25);
     journal.prune(20);
     journal.maintain();
+    assertNoDeletedFileIsOpen();
+  }
+
+  private void assertNoDeletedFileIsOpen() throws IOException {
     for (File descriptor : new File("/proc/self/fd").listFiles()) {
       if (descriptor.exists() && descriptor.isFile()) {
         String file = Files.readSymbolicLink(descriptor.toPath()).toString();
@@ -417,5 +429,65 @@ class DeletedSegmentsTest {
       assertThrows(JournalException.class, journal::rewriteDeleted);
       assertEquals(0, other.lastSequence());
     }
+  }
+
+  @Test
+  void shouldTakeADeletedOrReplacedLockAgainUntilItCloses() throws IOException {
+    Path lock = directory.resolve(DirectoryLock.FILE_NAME);
+    Files.delete(lock);
+    assertTrue(journal.rewriteDeleted());
+    assertFalse(journal.rewriteDeletedFinally());
+    Path other = Files.createFile(parent.resolve("other"));
+    Files.setLastModifiedTime(other, FileTime.fromMillis(1_000));
+    Files.move(other, lock, StandardCopyOption.ATOMIC_MOVE);
+    assertTrue(journal.rewriteDeleted());
+    assertNoDeletedFileIsOpen();
+    Files.delete(lock);
+    Files.createSymbolicLink(lock, lock); // this causes an error, which proves no deletion
+    assertFalse(journal.rewriteDeleted());
+    journal.close();
+    TestFiles.delete(directory);
+    assertFalse(journal.rewriteDeleted());
+  }
+
+  @Test
+  void shouldWriteADeletedMembershipAgain() throws IOException {
+    Membership membership = Membership.open(directory);
+    membership.keep(7, 8, 9);
+    assertFalse(membership.rewriteDeleted());
+    String content = Files.readString(directory.resolve("MEMBERSHIP"));
+    Files.delete(directory.resolve("MEMBERSHIP"));
+    assertTrue(membership.rewriteDeleted());
+    assertEquals(content, Files.readString(directory.resolve("MEMBERSHIP")));
+  }
+
+  @Test
+  void shouldStoreABatchOnlyInADirectoryThatIsMarkedForIt() {
+    append(1, 1);
+    journal.allowBatches();
+    for (boolean isMarked : new boolean[] {false, true}) {
+      assertEquals(isMarked, NodeIdentity.isMarkedForBatches(directory));
+      BatchWriter batch = new BatchWriter();
+      batch.add(BatchTest.operation(1, journal.lastSequence() + 1, 5, 7, 1, ""));
+      long before = journal.appendedBytes();
+      journal.append(batch);
+      assertEquals(isMarked, journal.appendedBytes() - before == batch.length());
+      journal.maintain();
+    }
+  }
+
+  @Test
+  void shouldKeepAnIntactSpareReadyForASealedSegment() throws IOException {
+    Path metadata = directory.resolve("segments/.tmp-spare/metadata.cq4t");
+    append(1, 1);
+    delete("/segments/.*");
+    assertTrue(journal.rewriteDeleted());
+    assertTrue(Files.deleteIfExists(metadata), "the rewrite has created a spare");
+    journal.maintain();
+    assertTrue(Files.deleteIfExists(metadata), "the incomplete spare was replaced");
+    append(1, 1);
+    assertOnDisk(1, 2);
+    journal.maintain();
+    assertNoDeletedFileIsOpen();
   }
 }

@@ -9,8 +9,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalFixture;
 import io.hotpair.journal.disk.FreeSpace;
+import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.segment.ForcedMark;
 import io.hotpair.journal.segment.SegmentAppender;
+import io.hotpair.journal.segment.SegmentHeader;
 import io.hotpair.journal.segment.SegmentId;
 import io.hotpair.journal.segment.SegmentStore;
 import io.hotpair.journal.segment.WriteErrors;
@@ -214,5 +216,22 @@ class SpareSegmentTest {
             SegmentAppender.open(
                 segment, JournalFixture.BLOCK_BYTES, space, new WriteErrors(temp)));
     assertEquals(List.of(), openFiles(""));
+  }
+
+  @Test
+  void shouldReplaceTheSpareOfAnotherSegmentOnlyIfItMustFit(@TempDir Path journal)
+      throws IOException {
+    SegmentStore store = new SegmentStore(journal);
+    store.prepare();
+    SegmentHeader header = new SegmentHeader(JournalFixture.BLOCK_BYTES, "", new EpochTable());
+    SegmentId next = new SegmentId(2, 0, 1, false);
+    try (SpareSlot slot =
+        new SpareSlot(store, FreeSpace.of(journal, 0), new WriteErrors(journal))) {
+      slot.make(new SegmentId(1, 0, 1, false), header, false);
+      for (boolean mustFit : new boolean[] {false, true}) {
+        slot.make(next, header, mustFit);
+        assertEquals(mustFit, slot.fits(next, header.epochs()));
+      }
+    }
   }
 }
