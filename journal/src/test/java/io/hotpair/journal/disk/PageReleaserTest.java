@@ -20,7 +20,7 @@ class PageReleaserTest {
     Arrays.fill(expected, (byte) 1);
     block.putBytes(0, expected);
 
-    new PageReleaser().leave(block.addressOffset(), mib, 2 * mib);
+    new PageReleaser().leave(block.addressOffset(), mib, 2L * mib);
 
     Arrays.fill(expected, 0, (int) (mib - PageReleaser.STEP_BYTES), (byte) 0);
     assertEquals(-1, block.byteBuffer().mismatch(ByteBuffer.wrap(expected)));

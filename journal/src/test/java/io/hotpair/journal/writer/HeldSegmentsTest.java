@@ -203,10 +203,13 @@ class HeldSegmentsTest {
     Files.delete(data(1));
     FutureTask<Boolean> check = new FutureTask<>(() -> rewriter.rewriteDeleted(true));
     lock().lock();
-    new Thread(check).start();
-    await("the check", () -> lock().hasQueuedThreads() || check.isDone());
-    segments.prune(1);
-    lock().unlock();
+    try {
+      new Thread(check).start();
+      await("the check", () -> lock().hasQueuedThreads() || check.isDone());
+      segments.prune(1);
+    } finally {
+      lock().unlock();
+    }
 
     assertFalse(lock().isHeldByCurrentThread());
     assertFalse(check.get());
