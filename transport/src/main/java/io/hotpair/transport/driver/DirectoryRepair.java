@@ -53,7 +53,10 @@ final class DirectoryRepair implements AutoCloseable {
 
   /** Allocates nothing unless the directory has changed. */
   void poll() {
-    long nowNs = System.nanoTime();
+    pollAt(System.nanoTime());
+  }
+
+  void pollAt(long nowNs) {
     if (nowNs - nextNs >= 0) {
       nextNs = nowNs + INTERVAL_NS;
       if (restoreIfDeleted()) {

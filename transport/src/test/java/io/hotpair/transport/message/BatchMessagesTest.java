@@ -10,8 +10,11 @@ import io.hotpair.transport.frame.FrameSink;
 import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.sbe.AnswerDecoder;
 import io.hotpair.transport.sbe.AnswerStatus;
+import io.hotpair.transport.sbe.ForcedDecoder;
+import io.hotpair.transport.sbe.MessageHeaderDecoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import io.hotpair.transport.sbe.OfferBatchEncoder;
+import io.hotpair.transport.sbe.SiteReportDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +54,7 @@ class BatchMessagesTest {
           cluster);
   private boolean isNetworkFull;
   private int datagramLength = 1_344;
+  private int batchLength;
   private long nowNs;
   private int room = Integer.MAX_VALUE;
 
@@ -134,6 +138,54 @@ class BatchMessagesTest {
     room = 9;
     frames.add(frames.get(0)); // a retransmission must reach the node in full
     assertDelivers(ingress, 3, "7.1 a", "8.3 c", "7.2 b", "8.4 d", "7.1 a", "7.2 b");
+  }
+
+  @Test
+  void shouldNotCallTheHandlerForABatchThatItHasTakenInFull() {
+    IntStream.rangeClosed(1, 3).forEach(number -> offer(7, number, "a"));
+    client.flush();
+    offer(7, 1, "a");
+    client.flush();
+    room = 2;
+    assertFalse(deliver(ingress, 0));
+    batchLength = -1;
+
+    assertTrue(deliver(ingress, 1));
+
+    assertEquals(-1, batchLength);
+  }
+
+  @Test
+  void shouldRejectABatchThatBeginsAtNumberZero() {
+    offer(7, 0, "a");
+    offer(7, 1, "b");
+    client.flush();
+
+    assertDelivers(ingress, 1);
+    assertEquals(1, rejections.total());
+  }
+
+  @Test
+  void shouldPassAHandlerExactlyTheBytesOfTheBatch() {
+    offer(7, 1, "a");
+    offer(7, 2, "bc");
+    client.flush();
+
+    assertDelivers(ingress, 1, "7.1 a", "7.2 bc");
+    assertEquals(2 * BatchFrame.OFFER_HEADER_LENGTH + 3, batchLength);
+  }
+
+  @Test
+  void shouldSendEachReportOfANodeInItsOwnFrame() {
+    ControlPublisher control = new ControlPublisher(new Sink());
+    control.beginSiteReport().nodeId(2).lastSequence(9);
+    assertTrue(control.send());
+    assertEquals(SendResult.SENT, new CatchUpPublisher(new Sink()).forced(1, 5));
+
+    var header = new MessageHeaderDecoder();
+    assertEquals(
+        9, new SiteReportDecoder().wrapAndApplyHeader(frames.get(0), 0, header).lastSequence());
+    assertEquals(5, new ForcedDecoder().wrapAndApplyHeader(frames.get(1), 0, header).incarnation());
   }
 
   @Test
@@ -295,6 +347,13 @@ class BatchMessagesTest {
       return room-- > 0
           && received.add(
               session + "." + number + " " + buffer.getStringWithoutLengthAscii(offset, length));
+    }
+
+    @Override
+    public int onOffers(
+        long session, long first, int count, DirectBuffer buffer, int offset, int length) {
+      batchLength = length;
+      return IngressHandler.super.onOffers(session, first, count, buffer, offset, length);
     }
 
     @Override

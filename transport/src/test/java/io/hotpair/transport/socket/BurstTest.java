@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.driver.MediaDriver;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -78,6 +80,39 @@ class BurstTest {
   }
 
   @Test
+  void shouldCountBurstsAsWorkOfTheSenderThread() {
+    IdleStrategy idle =
+        new IdleStrategy() {
+          @Override
+          public void idle(int workCount) {
+            sent.add("work " + workCount);
+          }
+
+          @Override
+          public void idle() {
+            idle(0);
+          }
+
+          @Override
+          public void reset() {
+            sent.add("reset");
+          }
+        };
+    Bursts bursts = new Bursts();
+    IdleStrategy sending =
+        bursts
+            .afterEachCycle(new MediaDriver.Context().senderIdleStrategy(idle))
+            .senderIdleStrategy();
+    bursts.onBegun(burstOf("a"));
+    room = 1;
+
+    sending.idle();
+    sending.reset();
+
+    assertEquals(List.of("a", "work 1", "reset"), sent);
+  }
+
+  @Test
   void shouldHalveTheBurstsOnceForEachWait() {
     Burst burst = burstOf("a");
     assertEquals(44, longestAt(burst, 0));
@@ -114,6 +149,36 @@ class BurstTest {
         assertEquals(1 + step, longestAt(burst, nowNs + step * Burst.GROWTH_INTERVAL_NS));
       }
     }
+  }
+
+  @Test
+  void shouldBeginOnlyWithALongDatagramThatHasASuccessor() {
+    Burst burst = burstOf("a");
+    int end = term.capacity();
+
+    assertTrue(burst.beginsWith(datagram(0).position(MTU / 2 - 1), 0));
+    assertFalse(burst.beginsWith(datagram(0).position(MTU / 2), 0));
+    assertFalse(burst.beginsWith(term.limit(end).position(end - MTU), 0));
+    term.putInt(MTU, 0);
+    assertFalse(burst.beginsWith(datagram(0), 0));
+  }
+
+  @Test
+  void shouldGrowOnceInAnIntervalAndIgnoreTheLossOfLoneDatagrams() {
+    Burst burst = burstOf("a");
+    while (longestAt(burst, 0) > 1) {
+      burst.onLoss(0);
+    }
+    assertFalse(burst.beginsWith(datagram(0), 0));
+    assertEquals(2, longestAt(burst, Burst.GROWTH_INTERVAL_NS));
+    assertEquals(2, longestAt(burst, 2 * Burst.GROWTH_INTERVAL_NS - 1));
+
+    Burst other = burstOf("b");
+    other.beginsWith(datagram(0), 0);
+    other.add(datagram(0));
+    other.clear();
+    other.onLoss(0);
+    assertEquals(44, longestAt(other, 0));
   }
 
   @Test

@@ -3,6 +3,8 @@ package io.hotpair.transport.socket;
 import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.ExclusivePublication;
@@ -278,6 +280,34 @@ class BurstsTest {
       }
     }
     assertFalse(reader.hasRest());
+  }
+
+  @Test
+  void shouldReturnEmptyDatagramsButNoTruncatedOnes() throws IOException {
+    relay = DatagramChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    reader = CoalescingReader.open(relay);
+    InetSocketAddress to = (InetSocketAddress) relay.getLocalAddress();
+    ByteBuffer small = ByteBuffer.allocateDirect(100);
+    try (SendingSocket from = new SendingSocket(DatagramChannel.open())) {
+      from.send(ByteBuffer.allocateDirect(0), 0, to);
+      from.send(ByteBuffer.allocateDirect(160), 40, to);
+    }
+
+    for (int length : new int[] {0, 40, 40}) {
+      assertNotNull(reader.read(small));
+      assertEquals(length, small.position());
+    }
+    assertFalse(reader.hasRest());
+  }
+
+  @Test
+  void shouldNotSendABurstAsOneDatagramIfTheKernelRefusesToSegmentIt() throws IOException {
+    relay = DatagramChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    InetSocketAddress to = (InetSocketAddress) relay.getLocalAddress();
+    try (SendingSocket socket = new SendingSocket(relay)) {
+      assertThrows(IOException.class, () -> socket.send(datagram.limit(100), 1 << 16, to));
+    }
+    assertFalse(relay.isOpen());
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.hotpair.testing.TextAssertions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.PortUnreachableException;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -15,6 +16,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DestinationsTest implements Destinations.Sockets {
   private static final long MS = 1_000_000;
@@ -26,6 +29,7 @@ class DestinationsTest implements Destinations.Sockets {
   private final List<String> calls = new ArrayList<>();
   private boolean areBurstsRefused;
   private boolean isFull;
+  private boolean isPortUnreachable;
   private int failures;
   private long nowNs;
   private final Destinations destinations =
@@ -144,6 +148,15 @@ class DestinationsTest implements Destinations.Sockets {
   }
 
   @Test
+  void shouldPadNothingForAnOlderReceiverWhileTheClockIsNegative() throws UnknownHostException {
+    nowNs = Long.MIN_VALUE / 4;
+    destinations.add("127.0.0.1:1", new InetSocketAddress(loopback(1), 1), nowNs);
+    report(1, false);
+
+    assertEquals(List.of("1: 64", "1: 96"), sendBurst());
+  }
+
+  @Test
   void shouldLoseNothingIfTheKernelRefusesABurst() throws UnknownHostException {
     add(1);
     report(1, true);
@@ -159,18 +172,34 @@ class DestinationsTest implements Destinations.Sockets {
     assertEquals(List.of("1: 192 padded"), sendBurst());
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, false", "false, false", "true, true"})
+  void shouldKeepABurstThatTheSocketHasNotTaken(boolean acceptsPadding, boolean isUnreachable)
+      throws UnknownHostException {
+    add(1);
+    report(1, acceptsPadding);
+    isFull = !isUnreachable;
+    isPortUnreachable = isUnreachable;
+
+    assertFalse(destinations.send(burst(), nowNs));
+  }
+
   private void report(int host, boolean acceptsPadding) throws UnknownHostException {
     destinations.onStatusMessage(
         new InetSocketAddress(loopback(host), host), acceptsPadding, nowNs);
   }
 
-  private List<String> sendBurst() {
+  private static Segments burst() {
     Segments burst = new Segments();
     burst.begin(96);
     burst.add(ByteBuffer.allocate(64));
     burst.add(ByteBuffer.allocate(96));
+    return burst;
+  }
+
+  private List<String> sendBurst() {
     calls.clear();
-    assertTrue(destinations.send(burst, nowNs));
+    assertTrue(destinations.send(burst(), nowNs));
     return calls;
   }
 
@@ -208,6 +237,9 @@ class DestinationsTest implements Destinations.Sockets {
   @Override
   public int sendShared(ByteBuffer datagram, int segmentLength, InetSocketAddress to)
       throws IOException {
+    if (isPortUnreachable) {
+      throw new PortUnreachableException();
+    }
     if (segmentLength > 0 && areBurstsRefused) {
       failures++;
       throw new IOException("Input/output error");

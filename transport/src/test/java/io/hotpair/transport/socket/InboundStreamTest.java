@@ -11,6 +11,8 @@ import io.aeron.protocol.SetupFlyweight;
 import io.hotpair.transport.Datagram;
 import org.agrona.concurrent.CachedNanoClock;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class InboundStreamTest {
   private final SetupFlyweight setup = Datagram.setup().asSetup();
@@ -68,6 +70,37 @@ class InboundStreamTest {
     stream.joinNoEarlierThan(64, setup);
     assertEquals(Integer.MIN_VALUE, setup.activeTermId());
     assertEquals(96, setup.termOffset());
+  }
+
+  @Test
+  void shouldMoveASetupFrameIntoTheLastTerm() {
+    stream.joinNoEarlierThan((long) Integer.MAX_VALUE * TERM_LENGTH + 96, setup);
+    assertEquals(96, setup.termOffset());
+  }
+
+  /** The image has ended at position 64. A quarter of a term is 16,384 bytes. */
+  @ParameterizedTest
+  @CsvSource({
+    "64, 500, 500, 128, 64",
+    "64, 499, 600, 128, 128", // the image cannot have timed out
+    "96, 500, 500, 256, 256", // data was lost
+    "64, 500, 10000, 128, 64",
+    "64, 500, 10001, 128, 128",
+    "64, 500, 500, 32, 32",
+    "64, 500, 500, 16448, 64",
+    "64, 500, 500, 16480, 16480"
+  })
+  void shouldRejoinAtTheOldPositionOnlyAfterAShortPause(
+      long missed, long missedMs, long setupMs, int offered, int joined) {
+    receive(Datagram.at(0).data(64));
+    stream.storedNs = 7_000_000_000L;
+    long missedNs = stream.storedNs + missedMs * 1_000_000;
+    stream.onMissed(Datagram.at(missed).data(32).received(), missedNs);
+    stream.onMissed(Datagram.at(missed + 32).data(32).received(), missedNs);
+
+    stream.joinAtPause(setup.termOffset(offered), stream.storedNs + setupMs * 1_000_000);
+
+    assertEquals(joined, setup.termOffset());
   }
 
   @Test
