@@ -21,6 +21,7 @@ import io.hotpair.transport.keys.KnownClient;
 import io.hotpair.transport.keys.KnownClient.Owners;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
@@ -53,7 +54,7 @@ class ScriptedPeerTest {
 
   @BeforeEach
   void openPeer() throws IOException {
-    peer = DatagramChannel.open().bind(new InetSocketAddress("127.0.0.1", 0));
+    peer = DatagramChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     peer.configureBlocking(false);
   }
 
@@ -99,7 +100,7 @@ class ScriptedPeerTest {
         driver.aeron().addSubscription("aeron:udp?endpoint=127.0.0.1:0", Datagram.STREAM_ID);
     await("the port", this::turn, () -> subscription.resolvedEndpoint() != null);
     int port = Integer.parseInt(subscription.resolvedEndpoint().replaceFirst(".*:", ""));
-    address = new InetSocketAddress("127.0.0.1", port);
+    address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     send(Datagram.setup().toSend(), 0);
     await("the image", this::turn, subscription::isConnected);
     send(Datagram.at(0).data(64).toSend(), 0);
