@@ -218,7 +218,14 @@ record MutationArea(String name, List<String> classes, List<String> tests) {
                   "socket.Segments*",
                   "socket.SendEndpoint*",
                   "socket.SendingSocket*"),
-              in(TRANSPORT, "message.*Test", "socket.*Test", "ControlOutageTest", "CrowdedSocketTest", "KeysTest", "PausedSenderTest")));
+              in(
+                  TRANSPORT,
+                  "message.*Test",
+                  "socket.*Test",
+                  "ControlOutageTest",
+                  "CrowdedSocketTest",
+                  "KeysTest",
+                  "PausedSenderTest")));
 
   private static List<String> inEngine(String... globs) {
     return in(ENGINE, globs);
