@@ -493,6 +493,11 @@ public final class Node implements AutoCloseable {
     return protocol;
   }
 
+  /** Returns the node's ring, for inspection. */
+  public OperationRing ring() {
+    return ring;
+  }
+
   /** Returns the time limit of an ordinary stage of the duty cycle. */
   public long stageNs() {
     return settings.waits().turnNs();

@@ -141,6 +141,7 @@ public final class SimNode {
     exits.requireDoubt(false);
     services.replays().afterDutyCycle();
     stateChecks.afterDutyCycle();
+    SequenceChecks.afterDutyCycle(this);
     cycleEndNs = localNs();
     long stepNs = sim.parameters().stepNs();
     // As in production, the media driver of an idle node takes longer to notice a message.
