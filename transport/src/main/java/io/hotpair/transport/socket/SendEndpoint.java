@@ -18,14 +18,10 @@ import io.hotpair.transport.channel.StreamKind;
 import io.hotpair.transport.frame.FrameRejections.Reason;
 import io.hotpair.transport.keys.DatagramSeal;
 import io.hotpair.transport.keys.KnownClient;
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
-import java.nio.channels.DatagramChannel;
-import org.agrona.CloseHelper;
 import org.agrona.collections.Hashing;
-import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -60,7 +56,7 @@ public final class SendEndpoint extends SendChannelEndpoint {
   private final LifeFrame answer = new LifeFrame();
   private final IdleSignals signals;
   private final Destinations destinations;
-  private final Int2ObjectHashMap<SendingSocket> separateSockets = new Int2ObjectHashMap<>();
+  private final SendingSockets sending;
   private final PathWarnings warnings;
   private final StatusMessageFlyweight nextReport = new StatusMessageFlyweight();
   private final NakFlyweight nextNak = new NakFlyweight();
@@ -79,8 +75,6 @@ public final class SendEndpoint extends SendChannelEndpoint {
    * cannot stall the duty cycle.
    */
   private boolean isReadingBatch;
-
-  private SendingSocket sharedSocket;
 
   /** The number of this socket's streams that have a burst. */
   private int begunBursts;
@@ -106,7 +100,8 @@ public final class SendEndpoint extends SendChannelEndpoint {
     signals = new IdleSignals(clock);
     clientName = channel.channelUri().get(CommonContext.ALIAS_PARAM_NAME);
     this.warnings = warnings;
-    destinations = new Destinations(new Sockets(), context.nameResolver(), warnings);
+    sending = new SendingSockets(channel.protocolFamily(), connectAddress != null);
+    destinations = new Destinations(sending, context.nameResolver(), warnings);
     if (connectAddress != null) {
       destinations.add(
           NetworkUtil.formatAddressAndPort(connectAddress.getAddress(), connectAddress.getPort()),
@@ -119,14 +114,14 @@ public final class SendEndpoint extends SendChannelEndpoint {
   public void openDatagramChannel(AtomicCounter status) {
     super.openDatagramChannel(status);
     socket.onOpen(receiveDatagramChannel());
-    sharedSocket = new SendingSocket(sendDatagramChannel);
+    sending.onOpen(sendDatagramChannel);
   }
 
   @Override
   public void close() {
     socket.onClose();
     super.close();
-    CloseHelper.quietCloseAll(separateSockets.values());
+    sending.onClose();
   }
 
   @Override
@@ -407,29 +402,6 @@ public final class SendEndpoint extends SendChannelEndpoint {
       }
       begunBursts--;
       return true;
-    }
-  }
-
-  private final class Sockets implements Destinations.Sockets {
-    @Override
-    public int sendShared(ByteBuffer bytes, int segmentLength, InetSocketAddress to)
-        throws IOException {
-      return sharedSocket.send(bytes, segmentLength, connectAddress == null ? to : null);
-    }
-
-    @Override
-    public int sendSeparately(int index, ByteBuffer bytes, int segmentLength, InetSocketAddress to)
-        throws IOException {
-      SendingSocket separate = separateSockets.get(index);
-      if (separate == null) {
-        DatagramChannel channel = DatagramChannel.open(udpChannel.protocolFamily());
-        separate = new SendingSocket(channel);
-        separateSockets.put(index, separate);
-        channel.configureBlocking(false);
-        InetSocketAddress shared = (InetSocketAddress) sendDatagramChannel.getLocalAddress();
-        channel.bind(new InetSocketAddress(shared.getAddress(), 0));
-      }
-      return separate.send(bytes, segmentLength, to);
     }
   }
 }

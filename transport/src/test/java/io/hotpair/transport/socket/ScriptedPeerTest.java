@@ -3,11 +3,16 @@ package io.hotpair.transport.socket;
 import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.NetworkPublication;
+import io.aeron.driver.SendChannelEndpointSupplier;
 import io.aeron.driver.ThreadingMode;
+import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.NakFlyweight;
 import io.aeron.protocol.SetupFlyweight;
@@ -21,11 +26,14 @@ import io.hotpair.transport.keys.KnownClient;
 import io.hotpair.transport.keys.KnownClient.Owners;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Field;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.StandardProtocolFamily;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
@@ -50,6 +58,7 @@ class ScriptedPeerTest {
   private DatagramChannel peer;
   private InetSocketAddress address;
   private Subscription subscription;
+  private SendChannelEndpoint endpoint;
   private int received;
 
   @BeforeEach
@@ -65,8 +74,19 @@ class ScriptedPeerTest {
                 .name("scripted")
                 .threadingMode(ThreadingMode.INVOKER)
                 .clientInvoker(true)
-                .driverAdjustment(it -> it.nanoClock(() -> nowNs))
+                .driverAdjustment(this::adjust)
                 .errorHandler(errors::add));
+  }
+
+  private MediaDriver.Context adjust(MediaDriver.Context context) {
+    SendChannelEndpointSupplier endpoints = context.sendChannelEndpointSupplier();
+    return context
+        .nanoClock(() -> nowNs)
+        .sendChannelEndpointSupplier(
+            (channel, status, settings) -> {
+              endpoint = endpoints.newInstance(channel, status, settings);
+              return endpoint;
+            });
   }
 
   @AfterEach
@@ -249,9 +269,7 @@ class ScriptedPeerTest {
   }
 
   /** The first burst meets a closed port, so the socket refuses the second one. */
-  @Test
-  void shouldSendARefusedBurstLater() throws IOException {
-    launch(new MediaDriverContext());
+  private void leaveABurstWaiting() throws IOException {
     for (ExclusivePublication publication : List.of(connect(), connect())) {
       for (int i = 0; i < 3; i++) {
         assertTrue(publication.offer(new UnsafeBuffer(new byte[1200])) > 0);
@@ -261,11 +279,59 @@ class ScriptedPeerTest {
     peer.connect(peer.getLocalAddress()); // closes the port for everybody else
     driver.send();
     peer.disconnect();
+  }
+
+  @Test
+  void shouldSendARefusedBurstLater() throws IOException {
+    launch(new MediaDriverContext());
+
+    leaveABurstWaiting();
 
     await(
         "the second burst",
         this::turn,
         () -> receives(HeaderFlyweight.HDR_TYPE_DATA) && ++received == 3);
+  }
+
+  /**
+   * The driver unmaps a stream's term after it has unregistered the stream. Loopback refuses a
+   * burst only once, so the test unregisters the streams without waiting for them to linger.
+   */
+  @Test
+  void shouldDropTheWaitingBurstOfAClosedStream() throws Exception {
+    launch(new MediaDriverContext());
+    leaveABurstWaiting();
+
+    Field field = SendChannelEndpoint.class.getDeclaredField("publicationBySessionAndStreamId");
+    field.setAccessible(true);
+    for (Object stream : List.copyOf(((Map<?, ?>) field.get(endpoint)).values())) {
+      endpoint.unregisterForSend((NetworkPublication) stream);
+    }
+
+    for (int i = 0; i < 20; i++) {
+      turn();
+      assertFalse(receives(HeaderFlyweight.HDR_TYPE_DATA));
+    }
+    assertEquals(List.of(), errors);
+  }
+
+  @Test
+  void shouldReportWhatASeparateSocketHasSent() throws IOException {
+    SendingSockets sockets = new SendingSockets(StandardProtocolFamily.INET, false);
+    try (DatagramChannel shared =
+        DatagramChannel.open().bind(new InetSocketAddress("127.0.0.2", 0))) {
+      sockets.onOpen(shared);
+      ByteBuffer data = Datagram.at(0).data(64).toSend();
+
+      assertEquals(
+          64, sockets.sendSeparately(0, data, 0, (InetSocketAddress) peer.getLocalAddress()));
+
+      await("the datagram", () -> 0, () -> receives(HeaderFlyweight.HDR_TYPE_DATA));
+      assertEquals(shared.socket().getLocalAddress(), address.getAddress());
+      assertNotEquals(shared.socket().getLocalPort(), address.getPort());
+    } finally {
+      sockets.onClose();
+    }
   }
 
   @Test
