@@ -543,6 +543,11 @@ public final class ReplicatedState implements ServiceContext {
     return names.generationOf(name);
   }
 
+  /** Returns each name's last holder, which may be closed. */
+  public List<Session> nameHolders() {
+    return names.entries().stream().map(SessionNames.Entry::session).toList();
+  }
+
   /**
    * Returns a live view of all sessions. Replicated behavior must not depend on the iteration
    * order.

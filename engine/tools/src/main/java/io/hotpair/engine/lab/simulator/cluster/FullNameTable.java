@@ -1,17 +1,8 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
-import io.hotpair.engine.internal.client.ClientWire;
-import io.hotpair.engine.kernel.client.ClientSession;
-import io.hotpair.engine.kernel.client.Reply;
-import io.hotpair.engine.kernel.client.SessionListener;
-import io.hotpair.engine.kernel.client.SessionOptions;
 import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
 import io.hotpair.engine.lab.simulator.base.Violation;
-import io.hotpair.engine.lab.simulator.service.SimService;
-import io.hotpair.engine.session.SessionName;
-import java.util.function.BooleanSupplier;
-import org.agrona.DirectBuffer;
 
 /**
  * Opens names until their table is full. The cluster must then refuse a new name, still open a
@@ -20,8 +11,6 @@ import org.agrona.DirectBuffer;
 public final class FullNameTable {
   /** A larger table would make the run slow. */
   private static final int MAX_NAMES = 12;
-
-  private static final int POLL_LIMIT = 64;
 
   private final SimRun sim;
   private final ClientProcess process;
@@ -45,91 +34,20 @@ public final class FullNameTable {
       require(++opened <= capacity, "opens more than " + capacity + " names");
     }
     require(opened > 0, "has no room for any name");
-    Holder first = new Holder(0);
-    require(first.session.isOpen(), "refuses a known name");
+    NameHolder first = new NameHolder(sim, process, 0);
+    require(first.isOpen(), "refuses a known name");
     first.release();
     require(visit(opened), "has no room after a release");
     require(!visit(0), "has room for two names after one release");
   }
 
-  /** Opens a name, and closes its session. Returns false if the table has refused the name. */
   private boolean visit(int index) {
-    Holder holder = new Holder(index);
-    boolean isOpen = holder.session.isOpen();
-    holder.leave();
-    return isOpen;
+    return NameHolder.visit(sim, process, index);
   }
 
-  private static void require(boolean condition, String otherwise) {
+  static void require(boolean condition, String otherwise) {
     if (!condition) {
       throw new Violation("names-are-bounded", "the cluster " + otherwise);
-    }
-  }
-
-  /** A named session that sends no operations. It is open or refused once it is created. */
-  private final class Holder implements SessionListener {
-    private final ClientWire wire = process.connectAnother(this::onReply);
-    private final ClientSession session;
-
-    Holder(int index) {
-      SessionOptions options =
-          new SessionOptions(
-              SessionName.of(SimService.NEVER_CLOSED + "." + index),
-              null,
-              true,
-              SessionOptions.NO_OBSERVER,
-              true,
-              sim.parameters().sessionTimeoutNs(),
-              ClientProcess.TIMINGS,
-              sim.capacities());
-      session = new ClientSession(options, wire, sim::nowNs, process::newId, this, id -> null);
-      pollUntil(() -> session.isOpen() || session.isOver());
-    }
-
-    private void onReply(Reply reply) {
-      session.onReply(reply);
-    }
-
-    private void pollUntil(BooleanSupplier condition) {
-      sim.require(
-          () -> {
-            wire.poll(POLL_LIMIT);
-            session.onTime();
-            wire.flush();
-            return condition.getAsBoolean();
-          });
-    }
-
-    void release() {
-      session.releaseName();
-      pollUntil(session::isOver);
-      leave();
-    }
-
-    void leave() {
-      session.close();
-      wire.close();
-    }
-
-    @Override
-    public void onNameRefused(String reason) {
-      require(reason.contains("the cluster already has"), "refuses a name: " + reason);
-    }
-
-    @Override
-    public void onSessionLost(String reason) {
-      require(false, "ends a named session: " + reason);
-    }
-
-    @Override
-    public void onAnswer(
-        long number, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
-      require(false, "answers a session that has sent nothing");
-    }
-
-    @Override
-    public void onNoAnswer(long number, long sequence, int nodeId, String reason) {
-      require(false, "answers a session that has sent nothing");
     }
   }
 }

@@ -111,7 +111,11 @@ final class StateChecks {
     for (Session session : state.sessions()) {
       content.put("session " + session.id(), fieldsOf(session));
       content.put("the answers of session " + session.id(), answersOf(session));
-      content.put("the name '" + session.name() + "'", state.generationOf(session.name()));
+    }
+    for (Session holder : state.nameHolders()) {
+      content.put(
+          "the name '" + holder.name() + "'",
+          List.of(state.generationOf(holder.name()), inheritedFrom(holder), answersOf(holder)));
     }
     OutputStreams outputs = state.outputStreams();
     for (long id = FIRST_STREAM; outputs != null && id <= LAST_STREAM; id++) {
@@ -127,17 +131,23 @@ final class StateChecks {
   }
 
   private static List<Object> fieldsOf(Session session) {
-    return Arrays.asList(
+    return List.of(
         session.responseChannel(),
         session.responseStreamId(),
-        session.window(),
-        session.lastClientSequence(),
-        session.name(),
-        session.hasLostName() ? 0 : session.firstGeneration(), // only a name keeps it
         session.hasLostName(),
         session.isClosedByService(),
         session.linkEpoch(),
         session.linkCluster(),
+        inheritedFrom(session));
+  }
+
+  /** Returns the fields that a name keeps after its session has closed. */
+  private static List<Object> inheritedFrom(Session session) {
+    return Arrays.asList(
+        session.window(),
+        session.lastClientSequence(),
+        session.name(),
+        session.hasLostName() ? 0 : session.firstGeneration(), // only a name keeps it
         session.checksums() == null ? null : session.checksums().encode());
   }
 

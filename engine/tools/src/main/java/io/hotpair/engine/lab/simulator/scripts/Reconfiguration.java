@@ -4,6 +4,7 @@ import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.cluster.ClientProcess;
+import io.hotpair.engine.lab.simulator.cluster.NameHolder;
 import io.hotpair.engine.lab.simulator.cluster.SimNode;
 import io.hotpair.engine.lab.simulator.cluster.SimRun;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
@@ -49,6 +50,9 @@ final class Reconfiguration {
       random.oneOf(sim.clients()).close();
     }
     serve();
+    if (setting == 1) {
+      NameHolder.visit(sim, random.oneOf(sim.clients()), 0); // its name keeps the larger window
+    }
 
     // Sessions that have opened meanwhile keep the larger window, and must get all their answers.
     List<ClientProcess> clients = List.of(sim.clients());
