@@ -39,7 +39,7 @@ final class Losses {
   }
 
   void add(long timestampNs, long firstExecId, long lastExecId) {
-    // Sessions tell the losses apart by their time, which stands still while a clock is behind.
+    // Sessions tell the losses apart by their time, which does not advance while a clock is behind.
     losses.add(
         new Loss(latestNs(), Math.max(timestampNs, latestNs() + 1), firstExecId, lastExecId));
     if (losses.size() > MAX_LOSSES) {
