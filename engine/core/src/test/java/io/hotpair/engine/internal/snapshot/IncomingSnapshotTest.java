@@ -12,6 +12,7 @@ import io.hotpair.engine.kernel.outputs.OutputRecords;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.record.OutputRecord;
+import io.hotpair.journal.writer.SegmentUsage;
 import io.hotpair.journal.writer.SegmentedJournal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +38,7 @@ class IncomingSnapshotTest implements CatchUpFiles.Logs {
   private final WatchedDisk disk = new WatchedDisk();
   private byte[] snapshot;
   private SegmentedJournal own;
+  private SegmentedJournal lastOpened;
   private SnapshotStore store;
   private FileSnapshotTransfers transfers;
 
@@ -54,7 +56,8 @@ class IncomingSnapshotTest implements CatchUpFiles.Logs {
 
   @Override
   public SegmentedJournal open(Path log) {
-    return PublishingNode.openLog(log);
+    lastOpened = PublishingNode.openLog(log);
+    return lastOpened;
   }
 
   @Override
@@ -154,6 +157,19 @@ class IncomingSnapshotTest implements CatchUpFiles.Logs {
 
     assertEquals(first, own.firstSequence());
     assertEquals(first > 1, transfers.outputBytesToFree() > 0);
+    assertEquals(hasSpace, transfers.hasSpaceForOutputs());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, false", "2, true"})
+  void shouldNeedRoomForASegmentAndAFractionOfTheCopies(int segments, boolean hasSpace) {
+    receiveSnapshot();
+    receiveOutputs(10);
+    long segment = lastOpened.usage().stream().mapToLong(SegmentUsage::bytes).max().orElseThrow();
+
+    disk.freeBytes = 320 * MIB + segments * segment;
+    transfers.work();
+
     assertEquals(hasSpace, transfers.hasSpaceForOutputs());
   }
 

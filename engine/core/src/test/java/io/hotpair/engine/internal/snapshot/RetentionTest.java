@@ -2,9 +2,11 @@ package io.hotpair.engine.internal.snapshot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.hotpair.engine.kernel.model.RulesFeature;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The journal's segments end at the records 20, 40 and so on. */
 class RetentionTest implements SnapshotEvents {
@@ -78,6 +81,26 @@ class RetentionTest implements SnapshotEvents {
     keeping(2).rejectSuspects();
 
     assertEquals(isRejected ? List.of(older) : List.of(70L, older), node.snapshots());
+    assertEquals(isRejected ? older : 70, node.store.newest().sequence());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldKeepOnlyTheLatestRejectsAndSpareASnapshotAheadOfTheJournal(boolean isStarting)
+      throws IOException {
+    Path rejected = Files.createDirectory(node.store.directory().resolve("rejected"));
+    Files.createFile(rejected.resolve("s10-e1"));
+    Files.copy(node.snapshot(70), node.store.path(500, 1));
+
+    node.store.openProof.keepOpen(1, new OpenProof.Failure(70, 70, 70));
+    if (isStarting) {
+      assertNull(node.store.baseOf(1, node.journal().epochs(), "", "", this::onSkipped));
+    } else {
+      keeping(2).rejectSuspects();
+    }
+
+    assertEquals(List.of(500L), node.snapshots());
+    assertEquals(List.of(rejected.resolve("s70-e1")), LocalDisk.INSTANCE.list(rejected));
   }
 
   @ParameterizedTest

@@ -13,7 +13,10 @@ final class WatchedDisk implements Disk {
   private static final Disk REAL = LocalDisk.INSTANCE;
 
   final List<Path> deleted = new ArrayList<>();
+
+  /** The free space for snapshots, which have their own disk. */
   long freeBytes = Long.MAX_VALUE;
+
   private final List<Path> unsynced = new ArrayList<>();
 
   @Override
@@ -69,6 +72,6 @@ final class WatchedDisk implements Disk {
 
   @Override
   public long freeBytes(Path directory) {
-    return freeBytes;
+    return directory.endsWith(SnapshotStore.DIRECTORY_NAME) ? freeBytes : Long.MAX_VALUE;
   }
 }

@@ -97,6 +97,20 @@ class FileSnapshotTransfersTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"1000, 64000, 1000", "1001, 64000, 0", "1000, 64001, 0", "0, 64000, 0"})
+  void shouldSendASnapshotOnlyIfItSavesEnoughRecordsForItsLength(
+      long shortcutRecords, int length, long sent) throws IOException {
+    Files.write(store.path(1000, 1), new byte[length]);
+    store.prepare();
+    CatchUpFiles files = new CatchUpFiles(store, null, SnapshotEvents.NONE);
+    try (var transfers =
+        new FileSnapshotTransfers(
+            store, files, "test", service(), shortcutRecords, Pacer.none(), SnapshotEvents.NONE)) {
+      assertEquals(sent, transfers.shortcut(0));
+    }
+  }
+
   @Test
   void shouldCloseADeletedSnapshotWhenItsLastTransferEnds() {
     SnapshotTransfers.Served snapshot = served(150, 0);

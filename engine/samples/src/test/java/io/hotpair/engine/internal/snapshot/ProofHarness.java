@@ -80,6 +80,7 @@ abstract class ProofHarness implements SnapshotEvents, JournalSource {
   RuntimeException discardFailure = new IllegalStateException("this must do no harm");
   long nowNs;
   long digestInterval = 1;
+  long uncommitted;
 
   @BeforeEach
   void open() {
@@ -220,7 +221,7 @@ abstract class ProofHarness implements SnapshotEvents, JournalSource {
 
   @Override
   public long committed() {
-    return node.committed();
+    return node.committed() - uncommitted;
   }
 
   @Override

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.state.ReplicatedState;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Collections;
@@ -36,6 +37,68 @@ class ProofRestartTest extends ProofHarness {
     restart(Mistake.OMITS_FIELD_OF_ANSWERS, Counter::new);
     work();
     assertEquals(List.of("proof failed", "proof failed"), events);
+  }
+
+  @Test
+  void shouldStoreAFailureOnceTheDiskAllowsIt() {
+    File note = directory.resolve("PROOF").toFile();
+    shownUntil = RECORDS;
+    launch(Mistake.OMITS_FIELD_OF_ANSWERS);
+    onRead = () -> assertTrue(note.delete() && note.mkdir());
+    appendAndWork();
+    onRead = () -> {};
+    assertTrue(note.delete());
+    work();
+    node.append(3 * RECORDS);
+    restart(Mistake.OMITS_FIELD_OF_ANSWERS, Counter::new);
+    work();
+    assertEquals(List.of("proof failed", "proof failed"), events);
+  }
+
+  @Test
+  void shouldKeepAProofOpenThatADiskErrorHasEnded() throws IOException {
+    launch(Mistake.NONE);
+    onRead =
+        () -> {
+          throw new InternalError("a fault occurred in an unsafe memory access");
+        };
+    appendAndWork();
+    onRead = () -> {};
+    restart(Mistake.NONE, inATightHeap(Counter::new));
+    work();
+    restart(Mistake.NONE, Freeing::new);
+    work();
+    assertEquals(List.of("not taken", "not taken", "proven", "taken"), events);
+    assertFalse(
+        LocalDisk.INSTANCE.list(directory).stream()
+            .anyMatch(file -> file.toString().endsWith("PROOF")));
+  }
+
+  @Test
+  void shouldRepeatTheTestAtTheSnapshotFromWhichTheNodeStarts() throws IOException {
+    shownUntil = RECORDS + 10;
+    storeUnproven(Mistake.NONE);
+    long tested = committed();
+    Files.writeString(
+        directory.resolve("PROOF"), "1 " + tested + " " + (tested + 10) + " " + tested);
+    launch(Mistake.OMITS_FIELD_OF_ANSWERS);
+    live.replay(journal(), tested);
+    node.journal().prune(tested);
+    appendAndWork();
+    assertEquals(List.of("proof failed after pruning"), events);
+  }
+
+  @Test
+  void shouldWaitForTheFailedRecordToCommitAndPlaceTheTrialBeforeIt() throws IOException {
+    node.append(RECORDS);
+    Files.writeString(directory.resolve("PROOF"), "1" + (" " + committed()).repeat(3));
+    launch(Mistake.EMPTY_SNAPSHOT);
+    uncommitted = 1;
+    work();
+    assertEquals(List.of(), events);
+    uncommitted = 0;
+    work();
+    assertEquals(List.of("proof failed"), events);
   }
 
   @Test

@@ -159,6 +159,20 @@ class SnapshotFailureTest implements SnapshotEvents {
   }
 
   @Test
+  void shouldReturnToTheScheduleAfterASuccessfulRetry() {
+    failIn("constructor", new IllegalStateException());
+    workAfter(0);
+    failingStep = "";
+    workAfter(5);
+    node.append(1);
+    workAfter(3600);
+    assertEquals(node.committed() - 1, store.newest().sequence());
+    assertFalse(keeper.isOverdue());
+    node.append(2 * INTERVAL_RECORDS);
+    assertTrue(keeper.isOverdue());
+  }
+
+  @Test
   void shouldNotCreateAnInstanceThatCannotFitUnlessAnOperatorAsks() throws IOException {
     retainedBytes = 600 << 20;
     workAfter(0);
@@ -216,6 +230,9 @@ class SnapshotFailureTest implements SnapshotEvents {
     isRetentionBroken = false;
     workAfter(1);
     assertEquals(List.of("failed", "recovered"), retention);
+    node.append(INTERVAL_RECORDS);
+    workAfter(0);
+    assertEquals(2, retention.size(), "the recovery is reported once");
     assertEquals(List.of(), failures);
   }
 

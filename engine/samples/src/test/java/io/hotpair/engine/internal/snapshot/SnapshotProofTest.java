@@ -1,11 +1,16 @@
 package io.hotpair.engine.internal.snapshot;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.ReplicatedState;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -166,5 +171,71 @@ class SnapshotProofTest extends ProofHarness {
     work();
     assertEquals(List.of("proven", "taken"), events);
     assertTrue(manager.allowsLastSnapshot());
+  }
+
+  @Test
+  void shouldProveANewVersionAfterAnIdleProof() {
+    launch(Mistake.NONE);
+    request();
+    node.maker.rules(ReplicatedState.RULES, 2);
+    appendAndWork();
+    assertEquals(List.of("proven", "taken", "proven", "taken"), events);
+  }
+
+  @Test
+  void shouldKeepTheSnapshotOfAnEarlierVersionIfANewOneFails() {
+    launch(Mistake.NONE);
+    node.append(100);
+    request();
+    List<String> before = files();
+    mistake = Mistake.READ_THROWS;
+    node.maker.rules(ReplicatedState.RULES, 2);
+    appendAndWork();
+    assertEquals(List.of("proven", "taken", "proof failed"), events);
+    assertEquals(before, files());
+  }
+
+  @Test
+  void shouldVoidAWaiverIfTheReplayDiverges() {
+    launch(Mistake.NONE, inATightHeap(Counter::new));
+    appendAndWork();
+    assertTrue(manager.allowsLastSnapshot());
+    node.append(RECORDS);
+    live.replay(journal(), committed());
+    shownUntil = 0; // the second instance now answers differently
+    work();
+    assertFalse(manager.allowsLastSnapshot());
+  }
+
+  @Test
+  void shouldKeepARequestThatArrivesDuringAScheduledSnapshot() {
+    File request = node.store.directory().resolve(SnapshotManager.REQUEST_NAME).toFile();
+    launch(Mistake.NONE);
+    onRead = () -> assertTrue(assertDoesNotThrow(request::createNewFile));
+    appendAndWork();
+    node.append(1);
+    work();
+    assertEquals(List.of("s" + committed() + "-e1"), files());
+  }
+
+  @Test
+  void shouldPlanTheTrialAgainForANewInstance() {
+    Capacities shortSteps = Capacities.PRODUCTION.with(Capacity.SNAPSHOT_STEP_RECORDS, 100);
+    node.store = new SnapshotStore(LocalDisk.INSTANCE, directory, shortSteps);
+    node.append(RECORDS);
+    Snapshotter snapshotter = node.snapshotter();
+    snapshotter.aimAt(RECORDS, NO_DIGEST);
+    assertFalse(snapshotter.follow(snapshotter.guarded, null));
+    snapshotter.forget();
+    assertEquals(50, SnapshotFixture.take(snapshotter, 50).sequence());
+  }
+
+  @Test
+  void shouldCompareTheDigestEvenIfNoRecordIsLeftToReplay() {
+    node.append(100);
+    Snapshotter snapshotter = node.snapshotter();
+    SnapshotFixture.take(snapshotter, 50);
+    node.wrongDigestAt = 50;
+    assertThrows(ProofFailedException.class, () -> SnapshotFixture.take(snapshotter, 50));
   }
 }

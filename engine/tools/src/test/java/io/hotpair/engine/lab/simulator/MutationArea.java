@@ -29,6 +29,8 @@ record MutationArea(String name, List<String> classes, List<String> tests) {
           "internal.snapshot.SnapshotFileTest",
           "internal.snapshot.SnapshotProofTest",
           "internal.snapshot.Proof*Test",
+          "internal.snapshot.FrameWriterTest",
+          "internal.snapshot.StoredSkipTest",
           "kernel.node.catchup.SnapshotReceiverTest",
           "kernel.node.membership.Repair*Test",
           "kernel.outputs.CopiedOutputsTest",
@@ -74,8 +76,14 @@ record MutationArea(String name, List<String> classes, List<String> tests) {
           new MutationArea(
               "snapshots",
               inEngine(
+                  "internal.snapshot.BaselineFile*",
+                  "internal.snapshot.Disk*",
+                  "internal.snapshot.FrameWriter*",
                   "internal.snapshot.OpenProof*",
                   "internal.snapshot.OperationSkipper*",
+                  "internal.snapshot.OutputRebuilder*",
+                  "internal.snapshot.ShadowState*",
+                  "internal.snapshot.SnapshotFile*",
                   "internal.snapshot.SnapshotManager*",
                   "internal.snapshot.SnapshotProof*",
                   "internal.snapshot.SnapshotStore*",
