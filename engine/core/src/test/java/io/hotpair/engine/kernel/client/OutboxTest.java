@@ -230,4 +230,17 @@ class OutboxTest implements Outbox.Sender, SessionListener {
     assertEquals(
         4, seenBuffers.size(), "the caller's, two for operations, one for an early answer");
   }
+
+  @Test
+  void shouldNeedOnlyAsManySlotsAsOperationsAreInFlight() {
+    while (handedOver < 2 * WINDOW) {
+      assertTrue(offer());
+      assertTrue(offer());
+      nowNs += 2 * SEND_AGAIN_NS;
+      outbox.onTime(nowNs); // resends from the outbox's own buffers
+      assertTrue(answer(answers.remove()));
+      assertTrue(answer(answers.remove()));
+    }
+    assertEquals(3, seenBuffers.size(), "the caller's, and two for operations");
+  }
 }

@@ -51,4 +51,15 @@ class TimelineFilterTest {
     assertTrue(later.isAbandoned(CLUSTER, 0));
     assertFalse(later.isAbandoned(CLUSTER + 1, 1));
   }
+
+  @Test
+  void shouldRememberTheTimelinesOf256Clusters() {
+    filter.onAnnounced(CLUSTER, 2, PROMOTED);
+    for (int other = 1; other < 256; other++) {
+      new TimelineFilter(newest).onAnnounced(CLUSTER + other, 0, Timeline.ROOT);
+    }
+    filter.onAnnounced(CLUSTER, 0, Timeline.ROOT);
+
+    assertTrue(filter.isAbandoned(CLUSTER, 0));
+  }
 }

@@ -40,6 +40,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -51,7 +52,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class LonePrimary implements AutoCloseable {
   public static final int RING_SIZE = 1024;
   static final int MAX_SESSIONS = 4;
-  static final long SESSION_TIMEOUT_NS = 30_000_000_000L;
+  public static final long SESSION_TIMEOUT_NS = 30_000_000_000L;
   public static final long TURN_NS = 50_000;
   public static final long SECOND_ANSWER_NS = 2_000_000;
   public static final long INCARNATION = 1;
@@ -414,15 +415,20 @@ public final class LonePrimary implements AutoCloseable {
 
   /** Returns the kinds of the records in the journal, in order. */
   public List<RecordKind> kinds() {
-    List<RecordKind> kinds = new ArrayList<>();
+    return records(RecordFlyweight::kind);
+  }
+
+  /** Returns one property of each record in the journal, in order. */
+  public <T> List<T> records(Function<RecordFlyweight, T> property) {
+    List<T> values = new ArrayList<>();
     RecordFlyweight record = new RecordFlyweight();
     try (JournalCursor cursor = journal.cursor(1)) {
-      while (kinds.size() < journal.lastSequence() && cursor.next()) {
+      while (values.size() < journal.lastSequence() && cursor.next()) {
         record.wrap(cursor.buffer(), cursor.offset(), cursor.length());
-        kinds.add(record.kind());
+        values.add(property.apply(record));
       }
     }
-    return kinds;
+    return values;
   }
 
   @Override

@@ -142,6 +142,7 @@ record MutationArea(String name, List<String> classes, List<String> tests) {
               "sessions",
               inEngine(
                   "kernel.node.sessions.ClientRelay*",
+                  "kernel.node.sessions.DelayedAnswers*",
                   "kernel.node.sessions.Egress*",
                   "kernel.node.sessions.IngressFeed*",
                   "kernel.node.sessions.PendingOperations*",
@@ -151,7 +152,10 @@ record MutationArea(String name, List<String> classes, List<String> tests) {
                   "kernel.client.TimelineFilter*",
                   "internal.adapter.ClientChannel*"),
               inEngine(
-                  "kernel.node.sessions.*Test", "kernel.client.*Test", "kernel.node.BacklogTest")),
+                  "kernel.node.sessions.*Test",
+                  "kernel.client.*Test",
+                  "kernel.node.BacklogTest",
+                  "internal.adapter.ClientChannelTest")),
           new MutationArea(
               "outputs",
               inEngine(

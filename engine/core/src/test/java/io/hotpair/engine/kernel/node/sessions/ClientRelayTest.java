@@ -9,6 +9,7 @@ import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.RelayPair;
 import io.hotpair.engine.kernel.node.ScriptedService;
+import io.hotpair.engine.kernel.node.ring.ClientBatch;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.nio.file.Path;
@@ -17,14 +18,12 @@ import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rule L4: a client that reaches only the hot standby is served. */
-@Tag("slow")
 class ClientRelayTest {
   private static final long MS = 1_000_000;
   private static final long DELAY_NS = Capacity.RELAY_DELAY_NS.production();
@@ -174,6 +173,8 @@ class ClientRelayTest {
   void shouldRelayARepeatedNameRequestOfASessionThatOpenedDirectly() {
     pair.isCut = true;
     pair.openName(1, "gateway", 0);
+    pair.pass(DELAY_NS / 2);
+    pair.openName(1, "gateway", 0); // too early
     pair.pass(20 * MS);
     assertEquals(0, pair.relayed);
 
@@ -385,5 +386,15 @@ class ClientRelayTest {
 
     assertAnswered("OK 1.1");
     assertEquals(1, pair.standby.replicated().session(1).lastClientSequence());
+  }
+
+  @Test
+  void shouldRelayANewBatchOnArrival() {
+    pair.isCut = true;
+    pair.standby.relay().onRequest(0, 1, true);
+    UnsafeBuffer batch = ClientBatch.encode(1, 8, 8, 8);
+    pair.send(ingress -> ingress.onOffers(1, 1, 3, batch, 0, batch.capacity()));
+
+    assertEquals(3, pair.relayed);
   }
 }

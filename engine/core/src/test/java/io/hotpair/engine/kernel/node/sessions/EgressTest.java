@@ -88,6 +88,23 @@ class EgressTest {
     assertEquals(List.of(WINDOW, 2048, 30_000, 10_000, 6), told);
   }
 
+  @Test
+  void shouldOpenAChannelForAQueryOnlyOnAnObserverOrInTheInactiveSite() {
+    sharedRole.set(NodeRole.CATCHING_UP, 0, false, false);
+    answerQuery(1);
+    sharedRole.isInactive(true);
+    answerQuery(2);
+    egress.onStateReplaced();
+    sharedRole.isInactive(false);
+    sharedRole.set(NodeRole.OBSERVER, 0, false, true);
+    answerQuery(3);
+    assertEquals(List.of("QUERY_ANSWERED 1.2", "QUERY_ANSWERED 1.3"), sent);
+  }
+
+  private void answerQuery(long number) {
+    egress.onQueryAnswer(AnswerChannel.Status.QUERY_ANSWERED, 1, number, 0, answer, 8);
+  }
+
   private void answer(int session, long clientSequence) {
     egress.onAnswer(sessions.get(session), clientSequence, clientSequence, answer, 8);
   }

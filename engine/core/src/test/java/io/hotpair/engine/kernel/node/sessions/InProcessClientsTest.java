@@ -11,7 +11,9 @@ import io.hotpair.engine.kernel.node.LonePrimary;
 import io.hotpair.engine.kernel.node.ScriptedService;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
+import io.hotpair.engine.pipeline.NamedIngress;
 import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.session.SessionName;
 import io.hotpair.journal.sbe.RecordKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -113,6 +115,26 @@ class InProcessClientsTest {
       ingress.commit();
       primary.pass(LonePrimary.TURN_NS);
       assertEquals(List.of("answer 1"), calls);
+    }
+  }
+
+  @Test
+  void shouldRepeatANameRequestThatWasDropped() {
+    Member other = new Member(1, 3);
+    try (LonePrimary primary = new LonePrimary(directory, new ScriptedService())) {
+      NamedIngress ingress =
+          primary.node.inProcess().openNamed(-7, SessionName.of("gateway"), answers, () -> {});
+      primary.adoptWith(other);
+      assertEquals(InProcessIngress.BACK_PRESSURED, ingress.tryOpen());
+      primary.follow(other);
+      primary.pass(LonePrimary.TURN_NS);
+      assertFalse(primary.kinds().contains(RecordKind.SESSION_NAME));
+
+      primary.leadAlone();
+      for (int step = 0; step < 3 && ingress.tryOpen() != NamedIngress.OPEN; step++) {
+        primary.pass(LonePrimary.TURN_NS);
+      }
+      assertEquals(NamedIngress.OPEN, ingress.tryOpen());
     }
   }
 

@@ -1,14 +1,23 @@
 package io.hotpair.engine.kernel.node.sessions;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.node.LonePrimary;
 import io.hotpair.engine.kernel.node.ScriptedService;
+import io.hotpair.engine.kernel.state.NameRequest;
+import io.hotpair.engine.kernel.state.WindowField;
 import io.hotpair.engine.protocol.Member;
+import io.hotpair.journal.sbe.NameAction;
+import io.hotpair.journal.sbe.RecordKind;
+import java.nio.ByteOrder;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +30,8 @@ class IngressFeedTest {
   private static final Member OTHER = new Member(1, 3);
   private static final UnsafeBuffer OPERATION = ScriptedService.operation(8, 0);
   private static final UnsafeBuffer TOO_LONG = new UnsafeBuffer(new byte[513]);
+  private static final DirectBuffer NAME = new NameRequest(NameAction.OPEN, "a", 0, 5, 0).encode();
+  private static final long MOST_OF_A_TIMEOUT_NS = LonePrimary.SESSION_TIMEOUT_NS * 2 / 3;
 
   @TempDir private Path directory;
   private final ScriptedService service = new ScriptedService();
@@ -127,5 +138,115 @@ class IngressFeedTest {
       node.pass(LonePrimary.TURN_NS);
       assertEquals(List.of("open 5", "operation 5.1"), service.told);
     }
+  }
+
+  @Test
+  void shouldTakeTheLongestOperationAndNotBeBlockedByInvalidOnes() {
+    try (LonePrimary primary = new LonePrimary(directory, service)) {
+      primary.open(5);
+      IngressFeed ingress = primary.node.ingress();
+      assertTrue(ingress.onOffer(6, 1, OPERATION, 0, OPERATION.capacity()));
+      assertTrue(ingress.onOffer(5, 1, TOO_LONG, 0, TOO_LONG.capacity()));
+      assertTrue(ingress.onOffer(5, 1, TOO_LONG, 0, TOO_LONG.capacity() - 1));
+      primary.pass(LonePrimary.TURN_NS);
+      assertEquals(List.of("open 5", "operation 5.1"), service.told);
+    }
+  }
+
+  @Test
+  void shouldSequenceTheRestOfABatchWhoseStartWasRelayed() {
+    try (LonePrimary primary = new LonePrimary(directory, service)) {
+      primary.open(5);
+      assertTrue(primary.node.ingress().takeRelayed(() -> offerBatch(primary, 1) == 1));
+      assertEquals(2, offerBatch(primary, 2));
+      primary.pass(LonePrimary.TURN_NS);
+      assertEquals(List.of("open 5", "operation 5.1", "operation 5.2"), service.told);
+    }
+  }
+
+  @Test
+  void shouldLoseNeitherRequestsNorATimeoutToAFullRing() {
+    try (LonePrimary primary = new LonePrimary(directory, service)) {
+      primary.open(5);
+      primary.pass(LonePrimary.TURN_NS);
+      int taken = offerBatch(primary, LonePrimary.RING_SIZE);
+      assertFalse(primary.node.ingress().onSessionName(5, NAME, 0, NAME.capacity()));
+      primary.nowNs += 2 * MOST_OF_A_TIMEOUT_NS;
+      primary.node.onDuty(primary.nowNs);
+
+      primary.pass(MOST_OF_A_TIMEOUT_NS);
+      assertEquals(taken, service.count("operation"));
+      assertEquals(1, service.count("close"));
+    }
+  }
+
+  @Test
+  void shouldTakeNewMessagesOnlyAfterAllPendingOperations() {
+    try (LonePrimary primary = new LonePrimary(directory, service)) {
+      primary.open(5);
+      IngressFeed ingress = primary.node.ingress();
+      ingress.pauseIntake(true);
+      offerBatch(primary, (int) Capacity.DRAINED_PER_CYCLE.production() + 1);
+      ingress.pauseIntake(false);
+      assertFalse(ingress.onDuty());
+      assertTrue(ingress.onDuty());
+    }
+  }
+
+  @Test
+  void shouldSequenceOneCopyOfANameRequest() {
+    try (LonePrimary primary = new LonePrimary(directory, service)) {
+      primary.open(5);
+      for (int copy = 0; copy < 2; copy++) {
+        assertTrue(primary.node.ingress().onSessionName(5, NAME, 0, NAME.capacity()));
+      }
+      primary.pass(LonePrimary.TURN_NS);
+      assertEquals(1, Collections.frequency(primary.kinds(), RecordKind.SESSION_NAME));
+    }
+  }
+
+  @Test
+  void shouldJournalTheWindowOfANewSession() {
+    try (LonePrimary primary = new LonePrimary(directory, service)) {
+      primary.open(5);
+      primary.pass(LonePrimary.TURN_NS);
+      List<Integer> windows =
+          primary.records(
+              record ->
+                  record.kind() == RecordKind.SESSION_OPEN
+                      ? WindowField.ofOpening(
+                          record.buffer(), record.payloadOffset(), record.payloadLength())
+                      : WindowField.ABSENT);
+      assertEquals(16, Collections.max(windows));
+    }
+  }
+
+  @Test
+  void shouldRestartATimeoutOnAMessageAndOnPromotion() {
+    try (LonePrimary node = new LonePrimary(directory, service)) {
+      LongStream.of(5, 6, 7).forEach(node::open);
+      node.pass(LonePrimary.TURN_NS);
+      node.adoptWith(OTHER);
+      node.follow(OTHER);
+      node.pass(MOST_OF_A_TIMEOUT_NS);
+      node.leadAlone();
+      node.pass(MOST_OF_A_TIMEOUT_NS);
+      service.told.clear();
+
+      node.offer(5, 1, OPERATION);
+      node.hear(ingress -> ingress.onKeepAlive(6));
+      node.pass(MOST_OF_A_TIMEOUT_NS);
+      assertEquals(List.of("operation 5.1", "close 7"), service.told);
+    }
+  }
+
+  /** Offers the first operations of session 5 as one batch, and returns how many were handled. */
+  private static int offerBatch(LonePrimary primary, int count) {
+    int entryLength = Short.BYTES + OPERATION.capacity();
+    UnsafeBuffer batch = new UnsafeBuffer(new byte[count * entryLength]);
+    for (int i = 0; i < count; i++) {
+      batch.putShort(i * entryLength, (short) OPERATION.capacity(), ByteOrder.LITTLE_ENDIAN);
+    }
+    return primary.node.ingress().onOffers(5, 1, count, batch, 0, batch.capacity());
   }
 }

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.node.ring.ClientBatch;
 import io.hotpair.engine.kernel.node.ring.ClientSequences;
 import io.hotpair.engine.kernel.node.ring.Offers;
@@ -106,6 +109,41 @@ class PendingOperationsTest {
   void shouldDropABatchThatIsTooLongForTheQueue() {
     pending.add(ClientBatch.of(SESSION, 1, 20));
     assertTrue(pending.isEmpty());
+  }
+
+  @Test
+  void shouldDiscardTheMessagesOfAClosedSession() {
+    add(1, 2);
+    pending.addClose(SESSION);
+    clientSequences.onTaken(RecordKind.SESSION_CLOSE, SESSION, 0);
+    assertEquals(3, pending.trim(Integer.MAX_VALUE));
+  }
+
+  @Test
+  void shouldKeepACloseRequestUntilThereIsRoomForIt() {
+    pending.addClose(SESSION);
+    assertFalse(pending.drain(this::take, id -> false, 32));
+    assertTrue(pending.drain(this::take, id -> id == SESSION, 32));
+  }
+
+  @Test
+  void shouldScanInStepsAndKeepOnlyTheOperations() {
+    pending.add(ClientBatch.of(SESSION, 1, 3));
+    pending.addQuery(SESSION, 9, bytes, 0, Long.BYTES);
+    add(4, 4);
+    pending.addClose(SESSION);
+    Limit limit = Capacities.PRODUCTION.with(Capacity.RELAY_SCAN, 4).get(Capacity.RELAY_SCAN);
+    PendingOperations.Visitor visitor = (at, kind, message) -> taken.add(message.clientSequence());
+
+    long position = pending.scan(0, limit, visitor);
+    assertEquals(List.of(1L, 2L, 3L, 9L), taken);
+    assertEquals(position, pending.scan(position, limit, (at, kind, message) -> false));
+    assertEquals(pending.end(), pending.scan(position, limit, visitor));
+    assertEquals(List.of(1L, 2L, 3L, 9L, 4L, 0L), taken);
+
+    taken.clear();
+    assertTrue(pending.drain(this::take, id -> false, 32));
+    assertEquals(numbers(1, 4), taken);
   }
 
   private void add(long first, long last) {

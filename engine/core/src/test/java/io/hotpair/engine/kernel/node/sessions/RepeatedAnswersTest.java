@@ -26,6 +26,13 @@ class RepeatedAnswersTest {
       primary.areClientsFull = false;
       primary.pass(LonePrimary.TURN_NS);
       assertEquals(List.of("REPEAT 5.1", "OK 5.2", "OK 5.3"), primary.sent);
+
+      primary.sent.clear();
+      primary.areClientsFull = true;
+      offer(primary, 3);
+      primary.areClientsFull = false;
+      primary.pass(LonePrimary.TURN_NS);
+      assertEquals(List.of("OK 5.3"), primary.sent, "a backlog of one answer");
     }
   }
 

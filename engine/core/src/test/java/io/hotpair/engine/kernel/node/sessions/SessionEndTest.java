@@ -109,5 +109,10 @@ class SessionEndTest {
     primary.offer(SESSION, 1, KEEP);
     primary.pass(LonePrimary.TURN_NS);
     assertEquals(List.of("OK 5.1", "OK 5.2", notice), primary.sent);
+
+    primary.sent.clear();
+    primary.offer(SESSION, 2, CLOSE);
+    primary.pass(LonePrimary.TURN_NS);
+    assertEquals(List.of("OK 5.2", notice), primary.sent);
   }
 }
