@@ -339,7 +339,10 @@ final class ActiveRole implements Role {
     Invariants.check(
         next.epoch() > current.epoch() || (next.epoch() == current.epoch() && isSamePrimary(next)),
         "a new primary has a higher epoch");
-    List<Member> former = FormerMembers.after(current, register.former(), next);
+    List<Member> former =
+        ColdStart.needsNoFormerMember(current, grant)
+            ? List.of()
+            : FormerMembers.after(current, register.former(), next);
     if (startsTimeline || grant.mayLose() || grant.siteState() != null) {
       ClusterMetadata metadata = register.metadata();
       if (startsTimeline) {

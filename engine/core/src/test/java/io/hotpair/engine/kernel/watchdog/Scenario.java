@@ -176,6 +176,7 @@ final class Scenario {
           }
         }
         case "accept" -> accept();
+        case "move" -> site.watchdog.move(parseInt(words[2]), parseInt(words[3]), site.nowNs);
         case "--force" ->
             site.watchdog.carryOut(
                 new OperatorDecision(Kind.FORCE, parseInt(words[2]), OperatorDecision.UNNAMED),

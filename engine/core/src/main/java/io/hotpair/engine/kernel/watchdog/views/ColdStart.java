@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.watchdog.views;
 import io.hotpair.engine.kernel.watchdog.registration.Registrar;
 import io.hotpair.engine.kernel.watchdog.status.AwaitedNode;
 import io.hotpair.engine.kernel.watchdog.status.Blocker;
+import io.hotpair.engine.kernel.watchdog.status.GrantReason;
 import io.hotpair.engine.kernel.watchdog.status.Reason;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeTable;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeWatch;
@@ -34,6 +35,17 @@ public final class ColdStart {
     this.restartCheck = restartCheck;
     this.registrar = registrar;
     this.epoch = epoch;
+  }
+
+  /**
+   * Returns whether a grant lets the last primary resume with all committed records, which it has
+   * fsynced at its start (I7). That node may commit its whole journal before it starts an epoch. A
+   * further cold start must therefore not prefer a former member's later epoch.
+   */
+  public static boolean needsNoFormerMember(View view, Verdict.Grant grant) {
+    return grant.reason() == GrantReason.COLD_START
+        && grant.next().primaryId() == view.primaryId()
+        && !grant.mayLose();
   }
 
   /**
