@@ -71,10 +71,15 @@ final class DiskBounds {
     }
   }
 
-  void onSnapshotStored(long appendedBytes) {
+  /** Starts the next interval. A snapshot from the primary counts like the node's own. */
+  void onNewestSnapshot(long appendedBytes) {
     bytesAtSnapshot = appendedBytes;
     snapshotNs = node.localNs();
     overdueSamples = 0;
+  }
+
+  void onSnapshotStored(long appendedBytes) {
+    onNewestSnapshot(appendedBytes);
     isRetentionDue = true;
     if (node.protocol().isInactive()) {
       sim.reach(Situation.SNAPSHOT_OF_INACTIVE_NODE);

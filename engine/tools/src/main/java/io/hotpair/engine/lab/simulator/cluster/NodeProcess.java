@@ -90,7 +90,7 @@ final class NodeProcess {
   /** Restores the state from the opened files, and joins the network. */
   void start(NodeStorage files, int maxClients) {
     journal = files.journal();
-    trace = new NodeTrace(sim, node, files.snapshots());
+    trace = new NodeTrace(sim, node, storage);
     TransportPeerOutput output = new TransportPeerOutput(node.id(), () -> {}, () -> {}, () -> {});
     node.disk().leaveClusterIfUnused();
     SimDirectory directory = new SimDirectory(sim, node);

@@ -1,6 +1,5 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
-import io.hotpair.engine.internal.storage.NodeSnapshots;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.membership.BlockedUpgrade;
 import io.hotpair.engine.kernel.node.membership.NodeState;
@@ -15,15 +14,15 @@ import io.hotpair.engine.protocol.View;
 final class NodeTrace implements NodeEvents {
   private final SimRun sim;
   private final SimNode node;
-  private final NodeSnapshots snapshots;
+  private final StorageTasks storage;
   private long installedVersion;
   private int brokenPaths;
   private boolean isLinkStopped;
 
-  NodeTrace(SimRun sim, SimNode node, NodeSnapshots snapshots) {
+  NodeTrace(SimRun sim, SimNode node, StorageTasks storage) {
     this.sim = sim;
     this.node = node;
-    this.snapshots = snapshots;
+    this.storage = storage;
   }
 
   private void event(String what, long... numbers) {
@@ -75,7 +74,7 @@ final class NodeTrace implements NodeEvents {
           "snapshots-are-history",
           node.name() + " got a snapshot of uncommitted records: " + sequence);
     }
-    snapshots.onInstalled(sequence);
+    storage.onSnapshotInstalled(sequence);
     sim.reach(Situation.SNAPSHOT_INSTALLED);
     event("continues from a snapshot at #", sequence);
   }

@@ -279,12 +279,20 @@ public final class SimNode {
 
   /** Crashes the process. If the host loses power too, data that was not fsynced may be lost. */
   public void crash(boolean isPowerLoss, long downNs) {
-    boolean losesPower = isPowerLoss && sim.checks().mayLosePower(this);
+    boolean losesPower = isPowerLoss && mayHostLosePower();
     die(losesPower, downNs);
     if (losesPower) {
       disk.host().boot();
       sim.onPowerLoss(this);
     }
+  }
+
+  /** Another process on the host may be a member, and may have another durability mode. */
+  private boolean mayHostLosePower() {
+    return sim.processes().stream()
+        .filter(
+            each -> each == this || (each.disk.host() == disk.host() && each.incarnation() != 0))
+        .allMatch(sim.checks()::mayLosePower);
   }
 
   /** Handles a power failure that was injected for another process on the same host. */

@@ -124,6 +124,11 @@ final class StorageTasks {
     return files.digests();
   }
 
+  void onSnapshotInstalled(long sequence) {
+    files.snapshots().onInstalled(sequence);
+    bounds.onNewestSnapshot(files.journal().appendedBytes());
+  }
+
   void runSnapshotThread() {
     boolean wasIdle = files.snapshots().doWork() == 0;
     node.points().requireAlive();
