@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Writes a running node's files again if something deletes them. The node needs no peer for that,
@@ -34,9 +35,10 @@ public final class DeletedFiles implements Agent {
   private final HeldSnapshots snapshots;
   private final AdapterLog log;
   private final Path directory;
+  private final NanoClock clock;
   private boolean isFailing;
   private boolean isReportDue;
-  private long retryNs = System.nanoTime();
+  private long retryNs;
 
   public DeletedFiles(NodeStorage files, NodeDirectory membership, StoredViewFile view) {
     this.files = files;
@@ -45,11 +47,13 @@ public final class DeletedFiles implements Agent {
     snapshots = new HeldSnapshots(files.snapshots().store);
     log = files.plan.log();
     directory = files.plan.directory();
+    clock = files.port.clock();
+    retryNs = clock.nanoTime();
   }
 
   @Override
   public int doWork() {
-    if (System.nanoTime() - retryNs < 0) {
+    if (clock.nanoTime() - retryNs < 0) {
       return 0;
     }
     try {
@@ -76,7 +80,7 @@ public final class DeletedFiles implements Agent {
         if (!isFailing) { // Another text would restart the notice's grace period.
           raiseMissing(e.getMessage() + Shortage.explain(directory, e));
         }
-        retryNs = System.nanoTime() + (isFailing ? RETRY_NS : 0);
+        retryNs = clock.nanoTime() + (isFailing ? RETRY_NS : 0);
         isFailing = true;
       }
     }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The local disk, with a free space of the test's choice. No file is renamed before its fsync. */
-final class WatchedDisk implements Disk {
+public final class WatchedDisk implements Disk {
   private static final Disk REAL = LocalDisk.INSTANCE;
 
   final List<Path> deleted = new ArrayList<>();

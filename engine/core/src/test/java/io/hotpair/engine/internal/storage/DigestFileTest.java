@@ -3,7 +3,7 @@ package io.hotpair.engine.internal.storage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.internal.snapshot.LocalDisk;
+import io.hotpair.engine.internal.snapshot.WatchedDisk;
 import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.StoredDigest;
@@ -31,7 +31,7 @@ class DigestFileTest {
   @BeforeEach
   void create() {
     Capacities capacities = Capacities.PRODUCTION.with(Capacity.STORED_DIGESTS, MAX_ENTRIES);
-    file = new DigestFile(LocalDisk.INSTANCE, directory, capacities.get(Capacity.STORED_DIGESTS));
+    file = new DigestFile(new WatchedDisk(), directory, capacities.get(Capacity.STORED_DIGESTS));
     path = directory.resolve("DIGESTS");
   }
 
@@ -94,5 +94,32 @@ class DigestFileTest {
       expected.remove(bit / Byte.SIZE / (intact.length / stored.size()));
       assertEquals(expected, file.entries().stream().filter(StoredDigest::hasHistory).toList());
     }
+  }
+
+  @Test
+  void shouldThinOnlyAFullFileAndKeepTheFirstDigestOfARecord() throws IOException {
+    int older = MAX_ENTRIES - MAX_ENTRIES / 8;
+    for (long sequence = 1; sequence < older; sequence++) {
+      file.append(digestOf(sequence));
+    }
+    file.append(new StoredDigest(1_000, 5, 3, 77));
+    for (int i = 0; i < MAX_ENTRIES - older; i++) {
+      file.append(digestOf(1_000 + i));
+    }
+    assertEquals(MAX_ENTRIES, file.entries().size());
+
+    file.append(digestOf(2_000));
+
+    assertTrue(file.entries().contains(digestOf(2_000)));
+    assertEquals(5, DigestFile.read(directory).get(1_000L));
+  }
+
+  @Test
+  void shouldPassOverZerosThatAPowerFailureHasLeft() throws IOException {
+    Files.write(path, new byte[32]);
+
+    file.append(StoredDigest.ofUnknownHistory(1, 10));
+
+    assertEquals(List.of(StoredDigest.ofUnknownHistory(1, 10)), file.entries());
   }
 }

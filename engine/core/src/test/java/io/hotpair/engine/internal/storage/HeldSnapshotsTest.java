@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.storage;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -18,6 +19,7 @@ import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.replica.SummingService;
 import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.record.EpochTable;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -25,6 +27,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -138,5 +141,36 @@ class HeldSnapshotsTest {
     assertTrue(held.rewriteDeleted());
 
     assertEquals(List.of(10L), snapshots());
+  }
+
+  @Test
+  void shouldNotBringBackASnapshotThatTheNodeRemovesDuringTheCopy() throws Exception {
+    SnapshotStore.Entry newest = write(20);
+    Files.delete(newest.path());
+    FutureTask<Boolean> check = new FutureTask<>(held::rewriteDeleted);
+    Object storeLock = store;
+
+    synchronized (storeLock) {
+      new Thread(check).start();
+      await("the copy", () -> TestFiles.list(store.directory()).count() == 3);
+      store.delete(newest);
+    }
+
+    assertFalse(check.get());
+    assertEquals(List.of(10L), snapshots());
+    assertEquals(2, TestFiles.list(store.directory()).count());
+  }
+
+  @Test
+  void shouldHoldOnlyTheCurrentFilesAndNoneOnceClosed() throws IOException {
+    Files.delete(write(20).path());
+
+    assertTrue(held.rewriteDeleted());
+    assertEquals(List.of(BaselineFile.FILE_NAME, "s20-e1"), OpenFiles.below(directory));
+
+    write(30);
+    held.close();
+    write(40);
+    assertEquals(List.of(), OpenFiles.below(directory));
   }
 }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,8 +18,12 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.zip.CRC32C;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordedEvent;
+import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,5 +101,48 @@ class StoredViewFileTest {
     try (StoredViewFile file = StoredViewFile.open(directory)) {
       assertEquals(view, file.found().view());
     }
+  }
+
+  @Test
+  void shouldKeepTheViewThroughDeletionsAndLeaveNoFileOpen() throws IOException {
+    Path path = directory.resolve(StoredViewFile.FILE_NAME);
+    View view = new View(4, 1, 0, List.of(new Member(0, 4)));
+    StoredViewFile file = StoredViewFile.open(directory);
+    file.write(StoredView.NONE.with(view), null);
+    for (int i = 0; i < 2; i++) {
+      Files.delete(path);
+      assertTrue(file.rewriteDeleted());
+      assertFalse(file.rewriteDeleted());
+    }
+    file.close();
+
+    try (StoredViewFile reopened = StoredViewFile.open(directory)) {
+      assertEquals(view, reopened.found().view());
+    }
+    Files.delete(path);
+    assertThrows(IOException.class, file::rewriteDeleted);
+    assertEquals(List.of(), OpenFiles.below(directory));
+  }
+
+  @Test
+  void shouldFsyncTheCopyOfADeletedFile(@TempDir Path scratch) throws IOException {
+    Path events = scratch.resolve("events.jfr");
+    try (StoredViewFile file = StoredViewFile.open(directory);
+        Recording recording = new Recording()) {
+      Files.delete(directory.resolve(StoredViewFile.FILE_NAME));
+      recording.enable("jdk.FileWrite").withoutThreshold();
+      recording.enable("jdk.FileForce").withoutThreshold();
+      recording.start();
+      assertTrue(file.rewriteDeleted());
+      recording.dump(events);
+    }
+
+    RecordedEvent last =
+        RecordingFile.readAllEvents(events).stream()
+            .filter(
+                event -> String.valueOf(event.getString("path")).endsWith(StoredViewFile.FILE_NAME))
+            .max(Comparator.comparing(RecordedEvent::getStartTime))
+            .orElseThrow();
+    assertEquals("jdk.FileForce", last.getEventType().getName());
   }
 }
