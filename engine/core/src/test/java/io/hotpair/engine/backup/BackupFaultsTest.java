@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** Crashes and failures at every change on the disk, flipped bits, and partial copies. */
 @Tag("slow")
+@Tag("mutation")
 class BackupFaultsTest extends BackupFixture {
   private static final String DISK_FULL = "No space left on device";
 

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
+@Tag("mutation")
 class BackupTest extends BackupFixture {
   @Test
   void shouldCopyOnlyCommittedRecordsAndTheirOutputs() {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("mutation")
 class ComponentRestoreTest extends LinkedBackups {
   private RestoreResult restore(RestoreContext context, String component, String... hosts) {
     return Restore.run(context.component(restored, component, List.of(hosts)));

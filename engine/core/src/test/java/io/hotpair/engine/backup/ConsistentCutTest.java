@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores a system whose link has stopped, or was moved by an operator. */
 @Tag("slow")
+@Tag("mutation")
 class ConsistentCutTest extends LinkedBackups {
   private String warnings;
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Replay, skip, snapshot and restore work at any sequence (T2). */
 @Tag("slow")
+@Tag("mutation")
 class InsideABatchTest extends BackupFixture {
   @BeforeEach
   void appendRecords4To15AndSkip9() {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the rsync commands of docs/backup.md between two local directories. */
 @Tag("slow")
+@Tag("mutation")
 class OffSiteCopyTest extends BackupFixture {
   private static final Path PAGE = TestFiles.HOME.resolve("docs/backup.md");
   private static final Pattern COMMAND = Pattern.compile("(rsync .*) /backup/exchange-1/ ");

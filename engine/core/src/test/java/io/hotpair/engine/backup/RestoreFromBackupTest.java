@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("mutation")
 class RestoreFromBackupTest extends BackupFixture {
   @BeforeEach
   void backUp() {

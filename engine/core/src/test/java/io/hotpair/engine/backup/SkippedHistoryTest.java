@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * like a fixed build.
  */
 @Tag("slow")
+@Tag("mutation")
 class SkippedHistoryTest extends BackupFixture {
   @Test
   void shouldRestoreEveryPointAroundTwoSkips() {

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("mutation")
 class StateImportTest {
   private static final Settings CLUSTER = Settings.defaults();
 

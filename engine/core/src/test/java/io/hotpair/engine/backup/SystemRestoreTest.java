@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two components that feed each other. Each operation of either produces one output. */
 @Tag("slow")
+@Tag("mutation")
 class SystemRestoreTest {
   private static final String FROM_LEFT = "left." + FakeNode.STREAM;
   private static final String FROM_RIGHT = "right." + FakeNode.STREAM;

@@ -9,8 +9,11 @@ import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.engine.service.SkippedEvent;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.OutputRecord;
+import io.hotpair.journal.record.SkipTable;
+import io.hotpair.journal.record.SkipTable.Skip;
 import io.hotpair.testing.EmptySnapshots;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +77,21 @@ class HostFailureTest {
     public void onSessionClose(long sessionId, long timestampNs) {
       publishTwice(1);
     }
+
+    @Override
+    public void onSkipped(SkippedEvent event) {
+      publishTwice(1);
+    }
+
+    @Override
+    public int rulesVersion() {
+      return 2;
+    }
+
+    @Override
+    public void onRulesVersion(int version) {
+      publishTwice(1);
+    }
   }
 
   private final class Recorder implements AnswerOutput {
@@ -127,6 +145,29 @@ class HostFailureTest {
     isFailing = true;
 
     assertSame(diskFailure, assertThrows(JournalException.class, () -> state.onSessionClose(1, 0)));
+    assertTrue(state.isInDoubt());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldStopInTheReportOfASkip(Reaction reaction) {
+    ReplicatedState state = start(reaction);
+    state.skipping(() -> new SkipTable(List.of(new Skip(1, 5))));
+    state.at(1, 5, 0);
+    isFailing = true;
+
+    assertSame(
+        diskFailure, assertThrows(JournalException.class, () -> state.onOperation(operation(8))));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldStopInAChangeOfTheServiceVersion(Reaction reaction) {
+    ReplicatedState state = start(reaction);
+    RuleVersions next = new RuleVersions(ReplicatedState.RULES, 2);
+    isFailing = true;
+
+    assertSame(diskFailure, assertThrows(JournalException.class, () -> state.onRules(next)));
     assertTrue(state.isInDoubt());
   }
 

@@ -19,6 +19,7 @@ import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.testing.EmptySnapshots;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -56,6 +57,29 @@ class ReplicatedStateTest {
     }
   }
 
+  private record CopyOf(ReplicatedState source) implements StateSnapshot {
+    @Override
+    public SnapshotHeader header() {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void forEachSession(SessionVisitor visitor) {}
+
+    @Override
+    public void forEachClosedSession(LongConsumer visitor) {}
+
+    @Override
+    public RuleVersions rules() {
+      return source.rules();
+    }
+
+    @Override
+    public void restore(ReplicatedState state) {
+      Frames.copy(source, state);
+    }
+  }
+
   private static ReplicatedState withSession(ReplicatedService service) {
     ReplicatedState state = new ReplicatedState(service, AnswerOutput.NONE, 8);
     state.onRules(RULES);
@@ -77,12 +101,13 @@ class ReplicatedStateTest {
     Recorder second = new Recorder();
     ReplicatedState state = applyOperation(withSession(first));
 
-    state.replaceService(
-        () -> {
-          assertNull(state.session(1), "the heap need not have room for both states");
-          return second;
-        });
-    Frames.copy(withSession(new Recorder()), state);
+    StateRestorer restorer =
+        StateRestorer.intoNew(
+            () -> {
+              assertNull(state.session(1), "the heap need not have room for both states");
+              return second;
+            });
+    restorer.restore(new CopyOf(withSession(new Recorder())), state);
     applyOperation(state);
 
     assertEquals(List.of("start finds 0, is 0", "operation finds 0, is 1"), first.calls);
@@ -108,6 +133,18 @@ class ReplicatedStateTest {
       assertTrue(restored.closedSessions().contains(id));
       assertEquals(1, restored.outputStreams().lastNumber(id));
     }
+  }
+
+  @Test
+  void shouldListTheNewestClosedSessionsOnceEach() {
+    Capacities two = Capacities.PRODUCTION.with(Capacity.CLOSED_SESSIONS, 2);
+    ClosedSessions closed = new ClosedSessions(two.get(Capacity.CLOSED_SESSIONS));
+    List.of(1L, 2L, 3L).forEach(closed::add);
+    List<Long> listed = new ArrayList<>();
+
+    closed.forEach(listed::add);
+
+    assertEquals(List.of(2L, 3L), listed);
   }
 
   /** H1. */

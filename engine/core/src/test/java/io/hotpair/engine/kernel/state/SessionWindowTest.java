@@ -109,6 +109,12 @@ class SessionWindowTest {
   }
 
   @Test
+  void shouldAcceptTheLargestWindowThatTheSettingAllows() {
+    assertEquals(1 << 20, WindowField.of(1 << 20));
+    assertEquals(WindowField.ABSENT, WindowField.of(1 << 21));
+  }
+
+  @Test
   void shouldRestoreTheWindowOfANameWithoutASession() {
     rules(ReplicatedState.RULES, LARGE);
     openNamed(1, LARGE);

@@ -36,10 +36,12 @@ class StateSnapshotReaderTest {
 
   @Test
   void shouldRefuseARefusalThatCannotBeSent() {
-    session(1);
-    refusal(1, ReplicatedService.MAX_ANSWER_LENGTH + 1);
+    session(2);
+    refusal(1, ReplicatedService.MAX_ANSWER_LENGTH);
+    refusal(2, ReplicatedService.MAX_ANSWER_LENGTH + 1);
 
     assertRefused("a cached refusal is too long");
+    assertEquals(0, frames.size(), "the first refusal fits");
   }
 
   @Test

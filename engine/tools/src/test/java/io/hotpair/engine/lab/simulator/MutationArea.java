@@ -168,6 +168,7 @@ record MutationArea(String name, List<String> classes, List<String> tests) {
                   "kernel.outputs.OutputMerge*",
                   "kernel.outputs.OutputSearch*",
                   "kernel.outputs.OutputSender*",
+                  "kernel.outputs.OutputWriter*",
                   "kernel.outputs.PackSlab*",
                   "kernel.outputs.StreamPacks*",
                   "kernel.outputs.Subscriber*"),

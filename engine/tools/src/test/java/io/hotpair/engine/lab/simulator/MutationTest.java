@@ -67,7 +67,7 @@ class MutationTest {
             "--classPathFile=" + writeClassPath(),
             "--includeLaunchClasspath=false",
             "--jvmArgs=" + join(jvmOptions()),
-            "--excludedGroups=slow",
+            "--excludedGroups=slow&!mutation", // a JUnit tag expression
             "--avoidCallsTo=io.hotpair.engine.kernel.model.Invariants",
             "--timeoutConst=15000", // a timeout counts as a kill, also on a busy machine
             "--outputFormats=XML",
