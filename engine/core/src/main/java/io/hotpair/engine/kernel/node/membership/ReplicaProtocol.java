@@ -314,9 +314,9 @@ public final class ReplicaProtocol implements AdoptedView {
    * be distinguished from a journal of another epoch.
    *
    * <p>The exception is a primary after a cold start (P9). That primary may commit the records that
-   * are already in its journal, because all other members are known to have fewer. The exception is
-   * necessary because a journal that is longer than the ring can be replayed only if its records
-   * commit.
+   * are already in its journal, because no later cold start prefers a journal without them. The
+   * exception is necessary because a journal that is longer than the ring can be replayed only if
+   * its records commit.
    */
   private void updateCommitted() {
     if (areCommitsSuspended) {

@@ -107,6 +107,9 @@ public final class ColdStart {
       return new Verdict.Pending(List.of(best));
     }
     Reason loss = restartCheck.findLoss(chosen, needed.stream().map(this::nodeOf).toList());
+    if (loss == null && view.members().contains(best)) {
+      loss = restartCheck.findOldCopy(best, nodes);
+    }
     loss = loss != null ? loss : restartCheck.findLossAgainstInactive(chosen, nodes);
     if (loss != null) {
       return new Verdict.Block(Blocker.of(loss));
@@ -146,7 +149,7 @@ public final class ColdStart {
    */
   private boolean hasAllCommitted(View view, NodeWatch chosen) {
     Member last = new Member(view.primaryId(), view.incarnationOf(view.primaryId()));
-    return restartCheck.hasLostNothing(last, nodeOf(last))
+    return restartCheck.hasLostNothing(last, nodes)
         && Stream.of(nodes.all())
             .noneMatch(
                 other ->

@@ -37,12 +37,37 @@ public final class RestartCheck {
    * Returns whether a member has restarted with all of its records, including those that were not
    * fsynced. This requires the original directory, and no reboot of the host.
    */
-  boolean hasLostNothing(Member member, NodeWatch node) {
+  boolean hasLostNothing(Member member, NodeTable nodes) {
+    NodeWatch node = nodes.get(member.nodeId());
+    return isBackWithoutReboot(member, node)
+        && findLoss(node, List.of(node)) == null
+        && findOldCopy(member, nodes) == null;
+  }
+
+  private boolean isBackWithoutReboot(Member member, NodeWatch node) {
     StorageIdentity served = register.metadata().storage(member);
-    return isBack(member, node)
-        && served != null
-        && served.isSameBoot(presentStorage(node))
-        && findLoss(node, List.of(node)) == null;
+    return isBack(member, node) && served != null && served.isSameBoot(presentStorage(node));
+  }
+
+  /**
+   * Checks that a member of the last view has what any node has committed since the last loss,
+   * unless its host has rebooted. If it had just rejoined, its own recorded position is as old as
+   * its absence.
+   */
+  Reason findOldCopy(Member member, NodeTable nodes) {
+    NodeWatch node = nodes.get(member.nodeId());
+    if (!isBackWithoutReboot(member, node)) {
+      return null;
+    }
+    Position end = node.report().journal();
+    for (NodeWatch witness : nodes.all()) {
+      Position committed = lastSeen(witness).committed();
+      if (committed.epoch() >= register.metadata().lossEpoch() && end.compareTo(committed) < 0) {
+        return new Reason.JournalTooShort(
+            member.nodeId(), presentStorage(node), end, member.nodeId(), committed, false);
+      }
+    }
+    return null;
   }
 
   /**
