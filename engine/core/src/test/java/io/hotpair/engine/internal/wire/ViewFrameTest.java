@@ -14,6 +14,7 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +50,27 @@ class ViewFrameTest {
     for (Member process : List.of(primary, former, joining, new Member(1, 60))) {
       assertNotNull(fitted.storage(process), process.toString());
     }
+  }
+
+  @Test
+  void shouldMakeRoomForASiteSwitchAndKeepAMemberWhoseDirectoryIsUnknown() {
+    Member primary = new Member(0, 1);
+    View view = new View(5, 2, 0, List.of(primary));
+    List<ProcessRegistration> registrations =
+        IntStream.range(2, 60)
+            .mapToObj(i -> new ProcessRegistration(new Member(1, i), HOME))
+            .toList();
+    SiteState switching = new SiteState(SiteState.Phase.SWITCHING, 0, 30_000_000);
+    StoredView stored =
+        new StoredView(1, view, List.of(), registrations, -1, 6, Timeline.ROOT, 0, switching);
+    ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
+
+    int length = PromiseFrame.encode(bytes, ViewFrame.fit(stored, MAX_BODY_LENGTH), primary);
+
+    assertTrue(length <= MAX_BODY_LENGTH);
+    StoredView read = PromiseFrame.decode(bytes.byteArray());
+    assertEquals(view, read.view());
+    assertEquals(switching, read.siteState());
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.hotpair.engine.kernel.model.ProcessIds;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.RegistrationResponse;
 import io.hotpair.engine.kernel.model.Site;
+import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.watchdog.ports.ViewSender;
@@ -65,10 +66,16 @@ public final class FakeSite {
 
   /** Returns the pair of nodes 0 and 1, which node 2 follows in the inactive site. */
   static FakeSite withInactiveNode() {
-    FakeSite site = new FakeSite(3);
+    return withInactive(new Site("west", 0b100));
+  }
+
+  /** Returns the pair of nodes 0 and 1 in the site "east". The nodes of {@code west} follow it. */
+  static FakeSite withInactive(Site west) {
+    FakeSite site = new FakeSite(2 + west.nodeCount());
     Site east = new Site("east", 0b011 | 1L << ProcessIds.watchdog(0));
-    Sites sites = new Sites(List.of(east, new Site("west", 0b100)));
-    site.roster = new Roster(Set.of(), 1, 0, FakeProcess.FIRST_WIRE, false, sites);
+    Sites sites = new Sites(List.of(east, west));
+    int watchdogs = west.hasWatchdog() ? 2 : 1;
+    site.roster = new Roster(Set.of(), watchdogs, 0, FakeProcess.FIRST_WIRE, false, sites);
     site.startWatchdog();
     return served(site);
   }
@@ -229,7 +236,8 @@ public final class FakeSite {
 
   private void admit(FakeProcess primary, FakeProcess newcomer) {
     newcomer.directory.journal = primary.directory.journal;
-    if (!Objects.equals(roster.sites().of(primary.nodeId), roster.sites().of(newcomer.nodeId))) {
+    if (register.metadata().siteState().phase() != SiteState.Phase.SWITCHING
+        && !Objects.equals(roster.sites().of(primary.nodeId), roster.sites().of(newcomer.nodeId))) {
       newcomer.followedTo = primary.directory.journal.sequence();
       return;
     }

@@ -203,7 +203,9 @@ record MutationArea(String name, List<String> classes, List<String> tests) {
                   "kernel.node.ViewChangeTest",
                   "kernel.node.membership.FollowedSitesTest",
                   "kernel.watchdog.ScenarioTest",
-                  "kernel.watchdog.Takeover*Test")),
+                  "kernel.watchdog.SiteActionsTest",
+                  "kernel.watchdog.Takeover*Test",
+                  "kernel.watchdog.views.SiteSwitchRuleTest")),
           new MutationArea(
               "journal",
               in(
