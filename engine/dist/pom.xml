@@ -297,7 +297,7 @@
                     <artifactItem>
                       <groupId>net.openhft</groupId>
                       <artifactId>chronicle-wire</artifactId>
-                      <version>2.25ea15</version>
+                      <version>2.24ea14</version>
                     </artifactItem>
                     <artifactItem>
                       <groupId>net.openhft</groupId>

@@ -74,7 +74,7 @@ class EmbeddingIT {
   @ParameterizedTest
   @CsvSource({
     "node, disruptor, 2.10.4, Disruptor 3.4 or later, com.lmax:disruptor:4",
-    "node, chronicle-wire, 2.25ea15, NoSuchFieldError, net.openhft:chronicle-wire:20",
+    "node, chronicle-wire, 2.24ea14, NoClassDefFoundError, net.openhft:chronicle-wire:20",
     "node, chronicle-threads, 2.25ea6, ClassCastException, net.openhft:chronicle-threads:20",
     "node, agrona, 1.23.1, Agrona 2.4 or later, org.agrona:agrona:2",
     "watchdog, agrona, 2.2.4, Agrona 2.4 or later, org.agrona:agrona:2",
@@ -91,7 +91,7 @@ class EmbeddingIT {
 
   @Test
   void shouldStartAWatchdogWithLibrariesThatOnlyANodeCannotUse() {
-    assertEquals("", with("disruptor-2.10.4 chronicle-wire-2.25ea15", "watchdog").expect(0));
+    assertEquals("", with("disruptor-2.10.4 chronicle-wire-2.24ea14", "watchdog").expect(0));
   }
 
   @Test

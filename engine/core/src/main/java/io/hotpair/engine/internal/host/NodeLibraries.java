@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.IoUtil;
 
@@ -77,7 +79,10 @@ public final class NodeLibraries {
       return e;
     } catch (IOException | RuntimeException e) {
       // An unusable temporary directory must not stop a node.
-      return e.getCause() instanceof ClassCastException cast ? cast : null;
+      return Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+          .filter(ClassCastException.class::isInstance)
+          .findFirst()
+          .orElse(null);
     }
   }
 
