@@ -22,7 +22,8 @@ import picocli.CommandLine.Option;
     description = {
       "Checks that a service is deterministic. Runs the same operations in processes that differ in"
           + " time zone, locale, charset, number of cores, JDK, identity hash codes or Set.of"
-          + " order, in one that restarts from a snapshot, and in one that also runs the queries. Further runs switch the service version halfway."
+          + " order, in one that restarts from a snapshot, and in one that also runs the queries."
+          + " Further runs switch the service version halfway, and read snapshots into a used instance."
           + " Reports the first operation whose"
           + " result differs, any read outside an operation, and any impossible answer length.",
       "The exit code is 0 only if there is no such finding. A run with truncated operations"
