@@ -1,5 +1,6 @@
 package io.hotpair.journal.writer;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -119,13 +120,20 @@ class PageToucherTest {
     }
     long middle = begin + (2 << 20);
     long late = segments.appender().address() - (384 << 10);
-    assertTrue(areReady(middle) && areReady(late));
+    // Writeback may have unmapped the pages since they were written.
+    await("mapped pages", () -> areReadyOnceRead(middle) && areReadyOnceRead(late));
     toucher.doWork();
     assertFalse(areReady(middle));
     assertFalse(areReady(late), "few are left for a force of the file to look at");
     UnsafeBuffer mapped = new UnsafeBuffer(middle, 2 * record.capacity());
     assertTrue(IntStream.range(0, mapped.capacity()).anyMatch(i -> mapped.getByte(i) != 0));
     segments.append(record, 0, record.capacity());
+  }
+
+  private static boolean areReadyOnceRead(long address) throws IOException {
+    byte[] pages = new byte[PAGES * PAGE_BYTES];
+    new UnsafeBuffer(address, pages.length).getBytes(0, pages);
+    return areReady(address);
   }
 
   /** See MADV_POPULATE_WRITE in madvise(2). */

@@ -74,6 +74,7 @@ class SiteSwitchRuleTest {
     assertEquals("SITE_STATE 012 STEADY", step(Phase.SWITCHING, "012", null, 0));
   }
 
+  @SuppressWarnings("EnumOrdinal") // the register stores the phase in this form
   private String step(Phase phase, String ids, Integer behind, int seconds) {
     long nowNs = START_NS + seconds * SECOND;
     List<Member> members = ids.chars().mapToObj(id -> new Member(id - '0', 1)).toList();
