@@ -6,6 +6,7 @@ import io.aeron.Counter;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.channel.DriverSettings;
 import io.hotpair.transport.memory.ClientCapacity;
+import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +21,10 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.AtomicBuffer;
 import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.broadcast.BroadcastBufferDescriptor;
 
 /**
  * Connects an Aeron client, and runs its duty cycle for as long as its driver is alive.
@@ -38,9 +41,12 @@ final class AeronClient implements Agent, AutoCloseable {
    * The sleep between duty cycles (Aeron: 16 ms). It delays nothing urgent, because a node opens
    * its urgent streams in advance.
    */
-  private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final long POLLING_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** The sleep while a task waits for the driver. */
+  /** The longest sleep if the driver's invoker wakes this client. Only timers need it. */
+  private static final long WOKEN_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
+  /** The sleep while a task waits for the driver, or a close for this thread. */
   private static final long BUSY_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private final Queue<BooleanSupplier> tasks = new ConcurrentLinkedQueue<>();
@@ -64,7 +70,16 @@ final class AeronClient implements Agent, AutoCloseable {
   /** Null if the launcher's caller invokes the client. */
   private final AgentRunner runner;
 
+  private final long idleNs;
+
+  /** The buffer through which the driver sends its events to its clients. */
+  private final AtomicBuffer events;
+
+  /** The end of those events at the last {@link #wakeForNews}. */
+  private long knownTail;
+
   private volatile boolean hasLostStream;
+  private volatile boolean isClosing;
 
   AeronClient(
       MediaDriverContext context,
@@ -75,7 +90,12 @@ final class AeronClient implements Agent, AutoCloseable {
     this.room = room;
     link = clock instanceof ExternalDriverLink external ? external : null;
     aeron = connect(context, directory.toString(), driverInvoker, clock);
+    idleNs = driverInvoker == null ? POLLING_NS : WOKEN_NS;
     try {
+      ByteBuffer file = aeron.countersReader().metaDataBuffer().byteBuffer();
+      events =
+          CncFileDescriptor.createToClientsBuffer(
+              file, CncFileDescriptor.createMetaDataBuffer(file));
       invoker = new SteadyInvoker(aeron.conductorAgentInvoker(), aeron.context().errorHandler());
       livenessCounter = aeron.addCounter(TYPE_ID, "client of " + context.name);
       if (link != null) {
@@ -163,6 +183,8 @@ final class AeronClient implements Agent, AutoCloseable {
   }
 
   private final class Sleep implements IdleStrategy {
+    private long tailAtLastSleep;
+
     @Override
     public void idle(int workCount) {
       if (workCount <= 0) {
@@ -172,12 +194,17 @@ final class AeronClient implements Agent, AutoCloseable {
 
     @Override
     public void idle() {
-      LockSupport.parkNanos(unfinished.isEmpty() ? IDLE_NS : BUSY_NS);
+      // The client skips its duty cycle while another thread holds its lock, so events may be
+      // unread.
+      long tail = isLost() ? tailAtLastSleep : eventsTail();
+      long sleepNs = tail == tailAtLastSleep ? idleNs : POLLING_NS;
+      tailAtLastSleep = tail;
+      LockSupport.parkNanos(unfinished.isEmpty() && !isClosing ? sleepNs : BUSY_NS);
     }
 
     @Override
     public void reset() {
-      // The sleep does not depend on earlier ones.
+      // The sleep does not grow.
     }
   }
 
@@ -187,6 +214,20 @@ final class AeronClient implements Agent, AutoCloseable {
     if (runner != null) {
       LockSupport.unpark(runner.thread());
     }
+  }
+
+  /** Wakes this client's thread if the driver has sent events. The driver's invoker calls this. */
+  void wakeForNews() {
+    long tail = isLost() ? knownTail : eventsTail();
+    if (tail != knownTail) {
+      knownTail = tail;
+      LockSupport.unpark(runner.thread());
+    }
+  }
+
+  private long eventsTail() {
+    int trailer = events.capacity() - BroadcastBufferDescriptor.TRAILER_LENGTH;
+    return events.getLongVolatile(trailer + BroadcastBufferDescriptor.TAIL_COUNTER_OFFSET);
   }
 
   private void runTasks() {
@@ -245,6 +286,10 @@ final class AeronClient implements Agent, AutoCloseable {
   /** Waits for the client's thread to end, and closes the client. */
   @Override
   public void close() {
+    isClosing = true;
+    if (runner != null) {
+      LockSupport.unpark(runner.thread()); // Agrona would wait for the end of its sleep
+    }
     CloseHelper.quietCloseAll(runner, aeron);
   }
 }

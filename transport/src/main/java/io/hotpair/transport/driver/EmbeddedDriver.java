@@ -2,6 +2,8 @@ package io.hotpair.transport.driver;
 
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.aeron.driver.status.SystemCounterDescriptor;
+import io.aeron.driver.status.SystemCounters;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.channel.DriverSettings;
 import io.hotpair.transport.channel.HostNames;
@@ -22,6 +24,7 @@ import java.util.Objects;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.EpochClock;
+import org.agrona.concurrent.status.AtomicCounter;
 
 /** A media driver in this process, with its directory and its limits on shared memory. */
 final class EmbeddedDriver implements AutoCloseable {
@@ -136,7 +139,11 @@ final class EmbeddedDriver implements AutoCloseable {
   }
 
   DriverTurns newTurns(ReadySockets sockets) {
-    return new DriverTurns(invoker, turnClock, sockets);
+    SystemCounters counters = driver.context().systemCounters();
+    AtomicCounter sent = counters.get(SystemCounterDescriptor.BYTES_SENT);
+    AtomicCounter received = counters.get(SystemCounterDescriptor.BYTES_RECEIVED);
+    return new DriverTurns(
+        invoker, turnClock, sockets, () -> sent.getPlain() + received.getPlain());
   }
 
   StreamBudget budget() {

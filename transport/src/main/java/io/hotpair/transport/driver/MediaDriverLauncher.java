@@ -146,6 +146,8 @@ public final class MediaDriverLauncher implements AutoCloseable {
             "an interrupt of the polling thread has closed a stream while it was being opened. The"
                 + " cluster is not affected. Close this client and its driver, and connect again");
       }
+    } else if (driverInvoker != null) {
+      client.wakeForNews();
     }
     if (client.isLost()) {
       throw new TransportException(
@@ -241,9 +243,22 @@ public final class MediaDriverLauncher implements AutoCloseable {
    * @throws TransportException if the driver is gone.
    */
   public int invokeInARow(int limit, long limitNs) {
+    return invokeInARow(false, limit, limitNs);
+  }
+
+  private int invokeInARow(boolean mayReadFirst, int limit, long limitNs) {
     synchronized (lock) {
-      return turns == null ? invoke() : turns.inARow(limit, limitNs, clientTurn);
+      return turns == null ? invoke() : turns.inARow(mayReadFirst, limit, limitNs, clientTurn);
     }
+  }
+
+  /**
+   * Like {@link #invokeInARow()}, for the start of a duty cycle. If a datagram has just ended the
+   * {@link #idleStrategy}'s wait, it may return that datagram without having sent anything. The
+   * caller must invoke the driver again unless the result is 0.
+   */
+  public int invokeAfterWait() {
+    return invokeInARow(true, ROW_LIMIT, ROW_NS);
   }
 
   /**
@@ -313,6 +328,16 @@ public final class MediaDriverLauncher implements AutoCloseable {
   public void endWaitsOn(SelectableChannel channel) {
     if (sockets != null) {
       sockets.watch(channel);
+    }
+  }
+
+  /**
+   * Like {@link #endWaitsOn(SelectableChannel)}. If the driver {@link #isInvoked}, the invoking
+   * thread also runs the action whenever it finds the channel readable.
+   */
+  public void endWaitsOn(SelectableChannel channel, Runnable onReadable) {
+    if (sockets != null) {
+      sockets.watch(channel, onReadable);
     }
   }
 

@@ -36,6 +36,11 @@ final class SteadyInvoker extends AgentInvoker {
     return invoke(agent());
   }
 
+  /** Returns whether the agent is open. Afterwards, its memory is no longer mapped. */
+  boolean isOpen() {
+    return owner.isRunning();
+  }
+
   /** Runs one part of the agent. The caller holds this object's monitor. */
   int invoke(Agent part) {
     if (!owner.isRunning()) {

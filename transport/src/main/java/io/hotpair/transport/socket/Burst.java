@@ -14,6 +14,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class Burst {
+  /** Half of the smallest MTU. No burst begins with a shorter datagram. */
+  static final int MIN_DATAGRAM_LENGTH = 256;
+
   /**
    * A queue on the path may drop long bursts. After a loss, they grow by one datagram this often.
    */

@@ -1,5 +1,6 @@
 package io.hotpair.transport.socket;
 
+import java.io.FileDescriptor;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
@@ -9,9 +10,9 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a socket with receive offload, and returns the datagrams of each read one at a time (N4).
- * The kernel states their length, because a network card also merges datagrams that no burst has
- * padded. Not thread-safe. It allocates only for a new source.
+ * Reads a socket, with receive offload while bursts arrive, and returns the datagrams of each read
+ * one at a time (N4). The kernel states their length, because a network card also merges datagrams
+ * that no burst has padded. Not thread-safe. It allocates only for a new source.
  */
 @NullMarked
 final class CoalescingReader {
@@ -29,15 +30,25 @@ final class CoalescingReader {
   private static final int SEGMENT_LENGTH = 88;
   private static final int ADDRESS = 96;
 
+  private static final int MSG_PEEK = 0x02;
   private static final int MSG_TRUNC = 0x20;
 
   private final DatagramChannel channel;
   private final int descriptor;
+
+  /** Null if only JNA can read the socket. The offload then stays on. */
+  private final @Nullable FileDescriptor file;
+
+  private final OffloadDemand demand = new OffloadDemand();
+  private final int[] option = new int[1];
   private final UnsafeBuffer message =
       new UnsafeBuffer(BufferUtil.allocateDirectAligned(ADDRESS + Sources.LENGTH, Long.BYTES));
   private final Sources sources = new Sources(new UnsafeBuffer(message, ADDRESS, Sources.LENGTH));
   private final UnsafeBuffer received = new UnsafeBuffer(0, 0);
   private @Nullable InetSocketAddress source;
+  private boolean isOffloaded = true;
+
+  /** The length of the datagrams in this batch's last read, or 0 before its first read. */
   private int segmentLength;
 
   // The part of the last read that has not been returned yet.
@@ -47,6 +58,7 @@ final class CoalescingReader {
   private CoalescingReader(DatagramChannel channel, int descriptor) {
     this.channel = channel;
     this.descriptor = descriptor;
+    file = UdpCalls.fileOf(channel);
     message.putLong(NAME, message.addressOffset() + ADDRESS);
     message.putLong(VECTORS, message.addressOffset() + VECTOR_BASE);
     message.putLong(VECTOR_COUNT, 1);
@@ -78,6 +90,7 @@ final class CoalescingReader {
     int length = Math.min(segmentLength, end - next);
     if (next > 0) {
       received.putBytes(0, received, next, length);
+      demand.onDatagram(true);
     }
     next += length;
     buffer.position(length);
@@ -91,21 +104,81 @@ final class CoalescingReader {
       message.putLong(VECTOR_LENGTH, buffer.capacity());
       received.wrap(buffer);
     }
-    message.putInt(NAME_LENGTH, Sources.LENGTH);
-    message.putLong(CONTROL_LENGTH, ADDRESS - CONTROL_MESSAGE);
+    boolean hasData =
+        channel.isOpen() && ((file != null && !isOffloaded) ? receiveOne(file) : receiveMany());
+    if (!hasData) {
+      return false;
+    }
+    next = 0;
+    source = sources.current();
+    return true;
+  }
+
+  private boolean receiveOne(FileDescriptor socket) {
     int length =
-        channel.isOpen() ? (int) UdpCalls.recvmsg(descriptor, message.addressOffset(), 0) : -1;
+        UdpCalls.recvfrom(
+            socket,
+            received.addressOffset(),
+            received.capacity(),
+            message.addressOffset() + ADDRESS);
     if (length < 0) {
+      return false;
+    }
+    // Without the offload, a burst arrives as a row of datagrams of one length.
+    demand.onDatagram(length == segmentLength && length > Burst.MIN_DATAGRAM_LENGTH);
+    segmentLength = length;
+    end = length;
+    if (demand.isWanted()) {
+      setOffload(true);
+    }
+    return true;
+  }
+
+  private boolean receiveMany() {
+    int length = recvmsg(0);
+    if (length < 0) {
+      if (!demand.isWanted() && file != null) {
+        endOffload();
+      }
       return false;
     }
     // No other option of the socket causes a control message.
     int stated = message.getLong(CONTROL_LENGTH) == 0 ? 0 : message.getInt(SEGMENT_LENGTH);
     boolean isLastCut = stated > 0 && (message.getInt(FLAGS) & MSG_TRUNC) != 0;
+    demand.onDatagram(false);
     segmentLength = stated > 0 ? stated : length;
-    next = 0;
     end = isLastCut ? length - length % stated : length;
-    source = sources.current();
     return true;
+  }
+
+  private int recvmsg(int flags) {
+    message.putInt(NAME_LENGTH, Sources.LENGTH);
+    message.putLong(CONTROL_LENGTH, ADDRESS - CONTROL_MESSAGE);
+    return (int) UdpCalls.recvmsg(descriptor, message.addressOffset(), flags);
+  }
+
+  /**
+   * Without the option, the kernel would not state the lengths in a merged read that is already
+   * queued. The socket must therefore still be empty afterwards. A burst that another core is
+   * queuing in that very microsecond fails the checks, and is retransmitted like a lost one.
+   */
+  private void endOffload() {
+    setOffload(false);
+    if (isOffloaded || recvmsg(MSG_PEEK) >= 0) {
+      setOffload(true);
+      demand.renew();
+    }
+  }
+
+  private void setOffload(boolean isOn) {
+    option[0] = isOn ? 1 : 0;
+    if (UdpCalls.setOption(descriptor, UdpCalls.UDP_GRO, option)) {
+      isOffloaded = isOn;
+    }
+  }
+
+  boolean isOffloaded() {
+    return isOffloaded;
   }
 
   /** Returns whether the last read has further datagrams. */
@@ -113,8 +186,12 @@ final class CoalescingReader {
     return next < end;
   }
 
-  /** Drops those datagrams, because another socket may have used the buffer. */
-  void dropRest() {
+  /**
+   * Begins a row of reads. It drops the rest of the last read, because another socket may have used
+   * the buffer.
+   */
+  void beginBatch() {
+    segmentLength = 0;
     end = 0;
   }
 }

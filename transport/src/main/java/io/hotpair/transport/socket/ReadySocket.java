@@ -77,6 +77,13 @@ final class ReadySocket {
     isReady = true;
   }
 
+  /** See {@link ReadySockets#needsConductor}. */
+  void onIrregularity(long nowNs) {
+    if (sockets != null) {
+      sockets.onIrregularity(nowNs);
+    }
+  }
+
   /** Sets whether all received datagrams are dropped, to simulate a partition. */
   void setCut(boolean value) {
     isCut = value;

@@ -26,6 +26,8 @@ public final class ReadySockets implements AutoCloseable {
       key -> {
         if (key.attachment() instanceof ReadySocket socket) {
           socket.onReady();
+        } else if (key.attachment() instanceof Runnable onReadable) {
+          onReadable.run();
         }
       };
 
@@ -53,7 +55,10 @@ public final class ReadySockets implements AutoCloseable {
    * thread has been done and its results sent. If more data has arrived, the next wait returns
    * immediately.
    */
-  static final long POLL_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(50);
+  static final long POLL_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(150);
+
+  /** Long enough for a few turns of a thread that waits between them. */
+  static final long IRREGULAR_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
   /**
    * The state of the waiting thread. Waking costs a system call only if the thread is blocked, and
@@ -75,13 +80,16 @@ public final class ReadySockets implements AutoCloseable {
   private boolean isExpectingLoneDatagrams;
   private long nextPollNs = System.nanoTime();
   private long polledNs = nextPollNs;
+  private long regularFromNs = nextPollNs;
+  private boolean hasWaited;
+  private boolean isWokenByData;
 
   /** The socket for inbound streams, or null unless there is exactly one. */
   private ReadySocket onlyReceiver;
 
   private boolean mayRest;
   private long busyNs;
-  private long nextQuietPollNs;
+  private long nextQuietPollNs = nextPollNs;
 
   public ReadySockets() {
     urgent = openSelector();
@@ -101,6 +109,11 @@ public final class ReadySockets implements AutoCloseable {
     register(channel, urgent, SelectionKey.OP_READ, null);
   }
 
+  /** Like {@link #watch(SelectableChannel)}. The polling thread also runs the action. */
+  public void watch(SelectableChannel channel, Runnable onReadable) {
+    register(channel, urgent, SelectionKey.OP_READ, onReadable);
+  }
+
   SelectionKey watchUrgent(SelectableChannel channel, ReadySocket socket) {
     return register(channel, urgent, 0, socket);
   }
@@ -110,9 +123,9 @@ public final class ReadySockets implements AutoCloseable {
   }
 
   private static SelectionKey register(
-      SelectableChannel channel, Selector selector, int operations, ReadySocket socket) {
+      SelectableChannel channel, Selector selector, int operations, Object attachment) {
     try {
-      return channel.register(selector, operations, socket);
+      return channel.register(selector, operations, attachment);
     } catch (ClosedChannelException e) {
       throw new UncheckedIOException(e);
     }
@@ -202,6 +215,26 @@ public final class ReadySockets implements AutoCloseable {
     return false;
   }
 
+  /** Returns whether an urgent socket has ended the last wait. It does so only once for a wait. */
+  public boolean takeWakeUp() {
+    boolean was = isWokenByData;
+    isWokenByData = false;
+    return was;
+  }
+
+  void onIrregularity(long nowNs) {
+    regularFromNs = nowNs + IRREGULAR_NS;
+  }
+
+  /**
+   * Returns whether a socket has just received a new stream, or data behind a gap. Only the
+   * driver's conductor opens a stream or requests a retransmission. Without sockets, the streams
+   * use IPC, whose load only the conductor sees.
+   */
+  public boolean needsConductor(long nowNs) {
+    return nowNs - regularFromNs < 0 || opened.isEmpty();
+  }
+
   /**
    * Sets whether a socket that has lately held one datagram at a time is taken to be empty after
    * one read. The next poll reports any further data.
@@ -250,36 +283,45 @@ public final class ReadySockets implements AutoCloseable {
    * expires.
    */
   void await() {
+    if (!hasWaited) {
+      hasWaited = true;
+      TimeSlice.shorten();
+    }
     boolean isResting = mayRest && System.nanoTime() - busyNs > REST_AFTER_NS;
     await(isResting ? REST_MS : USUAL_WAIT_MS);
   }
 
   /**
    * Blocks until an urgent socket has data, another thread calls {@link #wake}, or the given
-   * timeout expires.
+   * timeout expires. The quiet sockets are polled before the wait, and after a wait that no data
+   * has ended. Their reads thus never come between an urgent datagram and the reply to it.
    */
   void await(long timeoutMs) {
-    select(urgent, waiter.compareAndSet(Waiter.AWAKE, Waiter.WAITING) ? timeoutMs : 0);
-    waiter.getAndSet(Waiter.AWAKE); // the read makes the waking thread's writes visible
     long nowNs = System.nanoTime();
-    pollQuiet(nowNs);
+    if (!pollQuiet(nowNs)) {
+      long waitMs = waiter.compareAndSet(Waiter.AWAKE, Waiter.WAITING) ? timeoutMs : 0;
+      isWokenByData = select(urgent, waitMs);
+      waiter.getAndSet(Waiter.AWAKE); // the read makes the waking thread's writes visible
+      nowNs = System.nanoTime();
+      if (!isWokenByData) {
+        pollQuiet(nowNs);
+      }
+    }
     nextPollNs = nowNs + POLL_PAUSE_NS;
   }
 
-  private void pollQuiet(long nowNs) {
-    if (isWaitedFor && nowNs - nextQuietPollNs >= 0) {
-      nextQuietPollNs = nowNs + QUIET_POLL_NS;
-      select(quiet, 0);
+  /** Returns whether a poll was due, and has found data. */
+  private boolean pollQuiet(long nowNs) {
+    if (!isWaitedFor || nowNs - nextQuietPollNs < 0) {
+      return false;
     }
+    nextQuietPollNs = nowNs + QUIET_POLL_NS;
+    return select(quiet, 0);
   }
 
-  private static void select(Selector selector, long timeoutMs) {
+  private static boolean select(Selector selector, long timeoutMs) {
     try {
-      if (timeoutMs == 0) {
-        selector.selectNow(MARK);
-      } else {
-        selector.select(MARK, timeoutMs);
-      }
+      return (timeoutMs == 0 ? selector.selectNow(MARK) : selector.select(MARK, timeoutMs)) > 0;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

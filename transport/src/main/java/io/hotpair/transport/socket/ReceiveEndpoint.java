@@ -66,6 +66,7 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
       if (setup.streamId() != StreamKind.CONTROL.streamId()) { // old heartbeats have no value (N2)
         streams.get(setup.sessionId(), setup.streamId()).joinAtPause(setup, clock.nanoTime());
       }
+      socket.onIrregularity(clock.nanoTime());
       ReceiveEndpoint.super.onSetupMessage(
           setup, buffer, SetupFlyweight.HEADER_LENGTH, source, transportIndex);
     }
@@ -139,7 +140,7 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
   @Override
   public InetSocketAddress receive(ByteBuffer buffer) {
     if (!isReadingBatch && reader != null) {
-      reader.dropRest(); // only an exception or a simulated partition leaves one
+      reader.beginBatch();
     }
     return socket.isReady() || hasRest() ? socket.onRead(receiveForDriver(buffer)) : null;
   }
@@ -272,6 +273,9 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
       if (images != null && senders.isIngress(header.streamId())) {
         images.onIngressHeartbeat(header);
       }
+    }
+    if (stream.position(datagram) > stream.highWaterMark()) {
+      socket.onIrregularity(clock.nanoTime());
     }
     Insertion result = insert(stream, header, buffer, source);
     follow(result, stream, header, buffer, source);

@@ -40,9 +40,6 @@ public final class SendEndpoint extends SendChannelEndpoint {
    */
   private static final int REPORTS_OF_STREAM = 2;
 
-  /** Half of the smallest MTU. No burst begins with a shorter datagram. */
-  private static final int MIN_BURST_DATAGRAM = 256;
-
   private final Gate gate;
   private final Bursts bursts;
   private final AtomicCounter bytesSent;
@@ -188,7 +185,7 @@ public final class SendEndpoint extends SendChannelEndpoint {
 
   /** Returns the burst that a frame begins or continues, or null if the frame leaves by itself. */
   private Burst burstFor(ByteBuffer frame) {
-    if ((begunBursts == 0 && frame.remaining() <= MIN_BURST_DATAGRAM)
+    if ((begunBursts == 0 && frame.remaining() <= Burst.MIN_DATAGRAM_LENGTH)
         || isRetransmitting
         || !DatagramKind.isData(DatagramKind.at(frame, frame.position()))
         || LifeFrame.intAt(frame, frame.position()) == 0) { // a heartbeat

@@ -2,8 +2,15 @@ package io.hotpair.transport.socket;
 
 import com.sun.jna.Native;
 import com.sun.jna.Platform;
+import java.io.FileDescriptor;
+import java.io.IOException;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.nio.channels.DatagramChannel;
+import java.util.Objects;
+import org.agrona.LangUtil;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +33,9 @@ final class UdpCalls {
 
   private static final @Nullable Method DESCRIPTOR_OF = link();
 
+  /** The JDK's native method for recvfrom(2), or null if this JDK does not reveal it. */
+  private static final @Nullable MethodHandle RECEIVE = findReceive();
+
   private UdpCalls() {}
 
   private static native int setsockopt(int socket, int level, int name, int[] value, int length);
@@ -47,6 +57,49 @@ final class UdpCalls {
       return Class.forName("sun.nio.ch.SelChImpl").getMethod("getFDVal");
     } catch (ReflectiveOperationException | Error e) { // JNA also throws plain errors
       return null;
+    }
+  }
+
+  private static @Nullable MethodHandle findReceive() {
+    try {
+      Class<?> channel = Class.forName("sun.nio.ch.DatagramChannelImpl");
+      MethodType type =
+          MethodType.methodType(
+              int.class, FileDescriptor.class, long.class, int.class, long.class, boolean.class);
+      return MethodHandles.privateLookupIn(channel, MethodHandles.lookup())
+          .findStatic(channel, "receive0", type);
+    } catch (ReflectiveOperationException e) {
+      return null;
+    }
+  }
+
+  /** Returns what {@link #recvfrom} needs to read an open socket, or null if it cannot. */
+  static @Nullable FileDescriptor fileOf(DatagramChannel socket) {
+    try {
+      return RECEIVE == null
+          ? null
+          : (FileDescriptor)
+              Class.forName("sun.nio.ch.SelChImpl").getMethod("getFD").invoke(socket);
+    } catch (ReflectiveOperationException e) {
+      return null;
+    }
+  }
+
+  /**
+   * Like {@link #recvmsg}, but faster, and without control messages. {@link
+   * DatagramChannel#receive} would allocate whenever the sender changes.
+   *
+   * @param source the address of {@link Sources#LENGTH} bytes for the sender's address.
+   */
+  static int recvfrom(FileDescriptor socket, long bytes, int capacity, long source) {
+    try {
+      return (int)
+          Objects.requireNonNull(RECEIVE).invokeExact(socket, bytes, capacity, source, false);
+    } catch (IOException e) {
+      return -1; // an unconnected socket has no error that lasts
+    } catch (Throwable e) {
+      LangUtil.rethrowUnchecked(e);
+      return -1;
     }
   }
 

@@ -9,7 +9,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
+import java.nio.channels.Pipe;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -105,14 +107,39 @@ class ReadySocketsTest {
     sockets.onWaiting();
     sockets.setQuiet(address.getPort(), true);
     send();
-    long beganNs = System.nanoTime();
     sockets.await(2);
-    assertTrue(System.nanoTime() - beganNs >= 1_000_000, "it slept on");
     assertTrue(socket.isReady());
+    assertFalse(sockets.takeWakeUp());
     socket.onRead(null);
     sockets.setQuiet(address.getPort(), false);
     sockets.await(FOREVER_MS);
     assertTrue(socket.isReady());
+    assertTrue(sockets.takeWakeUp());
+    assertFalse(sockets.takeWakeUp(), "once for each wait");
+  }
+
+  @Test
+  void shouldReadAQuietSocketBeforeAWait() throws IOException {
+    sockets.onWaiting();
+    sockets.setQuiet(address.getPort(), true);
+    send();
+    sockets.await(FOREVER_MS);
+    assertTrue(socket.isReady());
+  }
+
+  @Test
+  void shouldRunTheActionOfAReadableChannel() throws IOException {
+    Pipe pipe = Pipe.open();
+    try (Pipe.SourceChannel source = pipe.source();
+        Pipe.SinkChannel sink = pipe.sink()) {
+      AtomicInteger calls = new AtomicInteger();
+      sockets.watch(source.configureBlocking(false), calls::incrementAndGet);
+      sockets.look();
+      assertEquals(0, calls.get());
+      sink.write(ByteBuffer.allocate(1));
+      sockets.await(FOREVER_MS);
+      assertEquals(1, calls.get());
+    }
   }
 
   @Test
@@ -132,12 +159,20 @@ class ReadySocketsTest {
       reports.onOpen(sender);
       sockets.onWaiting();
       channel.send(ByteBuffer.allocate(8), sender.getLocalAddress());
-      long beganNs = System.nanoTime();
       sockets.await(2);
-      assertTrue(System.nanoTime() - beganNs >= 1_000_000, "it slept on");
+      assertFalse(sockets.takeWakeUp());
       assertTrue(reports.isReady());
       reports.onClose();
     }
+  }
+
+  @Test
+  void shouldNeedTheConductorForAWhileAfterAnIrregularity() {
+    long nowNs = System.nanoTime();
+    assertFalse(sockets.needsConductor(nowNs));
+    socket.onIrregularity(nowNs);
+    assertTrue(sockets.needsConductor(nowNs + ReadySockets.IRREGULAR_NS - 1));
+    assertFalse(sockets.needsConductor(nowNs + ReadySockets.IRREGULAR_NS));
   }
 
   @Test

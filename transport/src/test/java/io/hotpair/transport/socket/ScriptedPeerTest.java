@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -100,10 +101,11 @@ class ScriptedPeerTest {
   }
 
   private int turn() {
-    return driver.invoke()
-        + (subscription == null
-            ? 0
-            : subscription.poll((buffer, at, length, header) -> received++, 100));
+    return driver.invoke() + (subscription == null ? 0 : poll());
+  }
+
+  private int poll() {
+    return subscription.poll((buffer, at, length, header) -> received++, 100);
   }
 
   private void send(ByteBuffer bytes, int segmentLength) {
@@ -156,6 +158,26 @@ class ScriptedPeerTest {
       }
       send(burst.flip(), 64);
       await("the messages", () -> driver.invokeInARow() + turn(), () -> received == end);
+    }
+  }
+
+  /** A node that stops reports a failed write with a single call (J4). */
+  @Test
+  void shouldSendInOneCallEvenIfADatagramHasEndedTheWait() throws IOException {
+    subscribe();
+    InetSocketAddress subscribed = address;
+    ExclusivePublication publication = connect();
+    IdleStrategy idle = driver.idleStrategy();
+    for (int round = 0; round < 30; round++) {
+      int end = received + 1;
+      new SendingSocket(peer).send(Datagram.at(received * 64L).data(64).toSend(), 0, subscribed);
+      idle.idle();
+      assertTrue(publication.offer(new UnsafeBuffer(new byte[8])) > 0);
+
+      driver.invokeInARow();
+
+      await("the message", () -> 0, () -> receives(HeaderFlyweight.HDR_TYPE_DATA));
+      await("the datagram", () -> driver.invokeInARow() + poll(), () -> received == end);
     }
   }
 

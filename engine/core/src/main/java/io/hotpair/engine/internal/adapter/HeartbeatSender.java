@@ -126,6 +126,10 @@ public final class HeartbeatSender {
           .heardBeat(heard.beat(peerId));
     }
     clocks.measured().onSending(beats, nowNs);
-    return publisher.send();
+    boolean isSent = publisher.send();
+    if (isSent) {
+      node.onHeartbeatSent();
+    }
+    return isSent;
   }
 }

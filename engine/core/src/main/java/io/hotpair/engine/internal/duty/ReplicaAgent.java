@@ -42,6 +42,9 @@ public final class ReplicaAgent implements Agent {
 
   private static final long COUNTER_INTERVAL_NS = 1_000_000;
 
+  /** A heartbeat waits for answers only if the previous duty cycle was this recent. */
+  private static final long QUICK_CYCLE_NS = 2_000_000;
+
   private final MediaDriverLauncher driver;
   private final NodeTransport transport;
   private final Node node;
@@ -57,6 +60,8 @@ public final class ReplicaAgent implements Agent {
   private boolean isReceivingClients = true;
   private long nextCountNs;
   private long applied;
+  private long reportedNs;
+  private boolean isReportPutOff;
 
   public ReplicaAgent(
       MediaDriverLauncher driver,
@@ -81,6 +86,7 @@ public final class ReplicaAgent implements Agent {
   @Override
   public void onStart() {
     nextCountNs = System.nanoTime();
+    reportedNs = nextCountNs;
     for (int port : transport.observerPorts()) {
       driver.endWaitsOn(port, false);
     }
@@ -89,11 +95,15 @@ public final class ReplicaAgent implements Agent {
   @Override
   public int doWork() {
     failure.check();
+    if (isReportPutOff) {
+      report(System.nanoTime());
+    }
     int work = invokeDriver();
     work += transport.pollControl(CONTROL_LIMIT);
     // Poll catch-up records first, because they precede the live records.
     work += transport.pollCatchUp(CATCH_UP_LIMIT);
-    work += transport.pollRecords(TURN_LIMIT);
+    int records = transport.pollRecords(TURN_LIMIT);
+    work += records;
     long nowNs = System.nanoTime();
     work += node.onDuty(nowNs);
     updateClientReception(nowNs);
@@ -127,11 +137,23 @@ public final class ReplicaAgent implements Agent {
       // Flush now. This agent ends in its next cycle, and on a shared thread nothing else would
       // send the heartbeat.
       work += driver.invoke();
-    } else if (heartbeats.onDuty(transport.control(), nowNs)) {
+      count(nowNs);
+    } else if (records > 0 && nowNs - reportedNs < QUICK_CYCLE_NS) {
+      isReportPutOff = true; // the answers leave first, and the next cycle follows at once
+    } else {
+      report(nowNs);
+    }
+    return work;
+  }
+
+  /** Sends the heartbeat, and updates the counters, if they are due. */
+  private void report(long nowNs) {
+    isReportPutOff = false;
+    reportedNs = nowNs;
+    if (heartbeats.onDuty(transport.control(), nowNs)) {
       driver.send(); // send the heartbeat now
     }
     count(nowNs);
-    return work;
   }
 
   private int invokeDriver() {
@@ -139,7 +161,7 @@ public final class ReplicaAgent implements Agent {
     applied = node.applied();
     return applied - before >= MANY_RECORDS || node.isCatchingUp()
         ? driver.invokeInARow(LONG_ROW, STAGES_IN_LONG_ROW * node.stageNs())
-        : driver.invokeInARow();
+        : driver.invokeAfterWait();
   }
 
   private void updateClientReception(long nowNs) {

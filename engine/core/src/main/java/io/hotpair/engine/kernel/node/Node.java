@@ -455,6 +455,11 @@ public final class Node implements AutoCloseable {
     return NodeState.of(protocol, pipeline.isReplayed());
   }
 
+  /** See {@link Pipeline#onHeartbeatSent}. */
+  public void onHeartbeatSent() {
+    pipeline.onHeartbeatSent();
+  }
+
   /** Returns whether this node's append position is valid in the view's epoch (P6). */
   public boolean hasValidAppendPosition() {
     return pipeline.hasValidAppendPosition();

@@ -87,6 +87,16 @@ final class AckSender {
     }
   }
 
+  /** A heartbeat counts as an ack, so it replaces one that may be delayed. */
+  void onHeartbeat() {
+    long held = journal.lastSequence();
+    if (isWaiting && mayDelay(protocol.view().epoch())) {
+      observer.on(StageObserver.Stage.ACKED, 0, 0, held);
+      ackedSequence = held;
+      isWaiting = false;
+    }
+  }
+
   /**
    * Returns whether the ack may be delayed: the view has two members, the primary already has an
    * ack for this epoch, and no in-process client is waiting.

@@ -214,6 +214,13 @@ public final class Pipeline {
     return work;
   }
 
+  /** Notes that a heartbeat has reported this node's append position. */
+  public void onHeartbeatSent() {
+    if (hasValidAppendPosition()) {
+      acks.onHeartbeat();
+    }
+  }
+
   /** Removes the records after {@code lastKept}, which must be uncommitted (P6). */
   public void truncate(long lastKept) {
     long formerLast = journal.lastSequence();

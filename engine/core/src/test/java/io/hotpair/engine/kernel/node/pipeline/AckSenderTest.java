@@ -75,6 +75,36 @@ class AckSenderTest {
   }
 
   @Test
+  void shouldLetAHeartbeatReplaceADelayedAck() {
+    installView(1, PRIMARY, SELF);
+    append(1);
+    acks.onDuty(0);
+    append(2);
+    acks.onDuty(1_000);
+    acks.onHeartbeat();
+    acks.onDuty(9_000);
+    assertEquals(List.of(1L), acked);
+    append(3);
+    acks.onDuty(9_000);
+    acks.onDuty(9_000 + HOLD_NS);
+    assertEquals(List.of(1L, 3L), acked, "no heartbeat has covered it");
+  }
+
+  @Test
+  void shouldRepeatARefusedAckThatIsAwaitedDespiteAHeartbeat() {
+    installView(1, PRIMARY, SELF, THIRD);
+    append(1);
+    acks.onDuty(0);
+    append(2);
+    isBackPressured = true;
+    acks.onDuty(1);
+    isBackPressured = false;
+    acks.onHeartbeat();
+    acks.onDuty(2);
+    assertEquals(List.of(1L, 2L), acked);
+  }
+
+  @Test
   void shouldNotDelayAnAckThatAThirdNodeWaitsFor() {
     installView(1, PRIMARY, SELF, THIRD);
     for (int i = 1; i <= 3; i++) {
