@@ -241,15 +241,15 @@ class HotpairScriptTest {
 
   @ParameterizedTest
   @CsvSource({
-    "node, HOTPAIR_JAVA_OPTIONS, '', -Xms32m -Xmx31744m -Xmn4m",
-    "node, JAVA_TOOL_OPTIONS, -Xmx10g, -Xms32m -Xmn4m",
-    "node, JDK_JAVA_OPTIONS, -XX:MaxHeapSize=10g, -Xms32m -Xmn4m",
-    "node, JDK_JAVA_OPTIONS, @FILES/heap, -Xms32m -Xmn4m",
-    "node, JDK_JAVA_OPTIONS, @FILES/unterminated -Xmx3g, -Xms32m -Xmn4m",
-    "node, JAVA_TOOL_OPTIONS, -XX:MaxRAMPercentage=75, -Xms32m -Xmn4m",
+    "node, HOTPAIR_JAVA_OPTIONS, '', -Xms48m -Xmx31744m -Xmn4m",
+    "node, JAVA_TOOL_OPTIONS, -Xmx10g, -Xms48m -Xmn4m",
+    "node, JDK_JAVA_OPTIONS, -XX:MaxHeapSize=10g, -Xms48m -Xmn4m",
+    "node, JDK_JAVA_OPTIONS, @FILES/heap, -Xms48m -Xmn4m",
+    "node, JDK_JAVA_OPTIONS, @FILES/unterminated -Xmx3g, -Xms48m -Xmn4m",
+    "node, JAVA_TOOL_OPTIONS, -XX:MaxRAMPercentage=75, -Xms48m -Xmn4m",
     "node, JAVA_TOOL_OPTIONS, -Xms1g -Xmn64m, -Xmx31744m",
     "node, JAVA_TOOL_OPTIONS, -Xms40G, -Xmn4m",
-    "node, JAVA_TOOL_OPTIONS, -Dnot=-Xmx1g, -Xms32m -Xmx31744m -Xmn4m",
+    "node, JAVA_TOOL_OPTIONS, -Dnot=-Xmx1g, -Xms48m -Xmx31744m -Xmn4m",
     "skip, HOTPAIR_JAVA_OPTIONS, '', -Xms32m -Xmx31744m",
     "status, HOTPAIR_JAVA_OPTIONS, -Xms268435457, -Xms268435457",
     "simulate, JAVA_TOOL_OPTIONS, -Xmx131072k, ''",

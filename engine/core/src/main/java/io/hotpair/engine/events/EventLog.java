@@ -1,6 +1,7 @@
 package io.hotpair.engine.events;
 
 import io.hotpair.engine.internal.text.JsonText;
+import io.hotpair.engine.internal.threads.Activity;
 import io.hotpair.engine.internal.threads.CallbackThreads;
 import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.disk.Shortage;
@@ -13,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
 /**
@@ -27,9 +27,9 @@ import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
  * share.
  *
  * <p>Any thread may log an event, and logging never waits for the disk. A daemon thread writes the
- * event about 20 ms later. Logging does not wake that thread, because the event may be a primary's
- * failure, and the failover then needs the CPU. If events arrive faster than they can be written,
- * the log drops some and records how many it dropped.
+ * event about 20 ms later. It does not write at once, because the event may be a primary's failure,
+ * and the failover then needs the CPU. If events arrive faster than they can be written, the log
+ * drops some and records how many it dropped.
  *
  * <p>When the file reaches 16 MiB, it replaces the {@link #rotatedFile}, and a new file begins.
  *
@@ -47,7 +47,8 @@ public final class EventLog implements AutoCloseable {
       new ManyToOneConcurrentArrayQueue<>(CAPACITY);
   private final AtomicLong dropped = new AtomicLong();
   private final StringBuilder text = new StringBuilder();
-  private final Notices notices = new Notices();
+  private final Activity activity = new Activity();
+  private final Notices notices = new Notices(activity::onWork);
   private final Thread writer;
   private final Thread noticeThread;
   private volatile boolean isClosing;
@@ -116,6 +117,7 @@ public final class EventLog implements AutoCloseable {
     if (isClosing || !queue.offer(event)) {
       dropped.incrementAndGet();
     }
+    activity.onWork();
   }
 
   /** Returns this process's notices, which report current problems to operators. */
@@ -128,6 +130,7 @@ public final class EventLog implements AutoCloseable {
     // Bypasses event(), which drops events once the log is closing.
     queue.offer(
         new Event(System.nanoTime(), Instant.now(), isOver ? "noticeOver" : "notice", keyValues));
+    activity.onWork();
   }
 
   private void publishUntilClosed() {
@@ -141,7 +144,7 @@ public final class EventLog implements AutoCloseable {
       }
       Thread.interrupted(); // a flag that a listener left set would make this loop spin
       if (!isLast) {
-        LockSupport.parkNanos(this, POLL_INTERVAL_NS);
+        activity.sleep(POLL_INTERVAL_NS);
       }
     } while (!isLast);
   }
@@ -158,7 +161,7 @@ public final class EventLog implements AutoCloseable {
         isLast &= queue.isEmpty();
       }
       if (count == 0 && !isLast) {
-        LockSupport.parkNanos(this, POLL_INTERVAL_NS);
+        activity.sleep(POLL_INTERVAL_NS);
       }
     } while (!isLast);
   }
@@ -251,18 +254,14 @@ public final class EventLog implements AutoCloseable {
   @Override
   public void close() {
     isClosing = true;
-    awaitEnd(noticeThread);
+    activity.end();
+    CallbackThreads.awaitEnd(noticeThread);
     isComplete = true;
-    awaitEnd(writer);
+    CallbackThreads.awaitEnd(writer);
     try {
       output.close();
     } catch (IOException e) {
       failure = e;
     }
-  }
-
-  private static void awaitEnd(Thread thread) {
-    LockSupport.unpark(thread);
-    CallbackThreads.awaitEnd(thread);
   }
 }

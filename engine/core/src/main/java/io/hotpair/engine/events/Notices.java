@@ -42,6 +42,7 @@ public final class Notices {
   private final Map<String, Condition> conditions = new LinkedHashMap<>();
   private final List<Notice> ended = new ArrayList<>();
   private final List<NoticeListener> listeners = new CopyOnWriteArrayList<>();
+  private final Runnable onChange;
 
   private static final class Condition {
     private final Notice notice;
@@ -57,7 +58,14 @@ public final class Notices {
   }
 
   /** Creates an instance with no notices and no listeners. */
-  public Notices() {}
+  public Notices() {
+    this(() -> {});
+  }
+
+  /** {@code onChange} runs whenever {@link #tell} gets something new to publish. */
+  Notices(Runnable onChange) {
+    this.onChange = onChange;
+  }
 
   /** Adds a listener, which receives all notices that are published from now on. */
   public void listen(NoticeListener listener) {
@@ -109,6 +117,7 @@ public final class Notices {
     Condition condition = conditions.get(key);
     if (condition == null || !condition.notice.equals(notice)) {
       conditions.put(key, new Condition(notice, System.nanoTime() + lastingNs));
+      onChange.run();
     }
   }
 
@@ -154,6 +163,7 @@ public final class Notices {
     Condition condition = conditions.remove(key);
     if (condition != null && condition.isPublished) {
       ended.add(condition.notice);
+      onChange.run();
     }
   }
 

@@ -11,6 +11,7 @@ import io.hotpair.engine.internal.storage.NodeStorage;
 import io.hotpair.engine.internal.storage.RepairNeededException;
 import io.hotpair.engine.internal.storage.StorageRepair;
 import io.hotpair.engine.internal.storage.Upkeep;
+import io.hotpair.engine.internal.threads.Activity;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.RepairTrigger;
@@ -38,6 +39,7 @@ public final class NodeMonitor {
   private final OffsetMonitor offsets;
   private final NodeCounters counters;
   private final Upkeep upkeep;
+  private final Activity activity;
   private final RepairTrigger repair;
   private final RoleNotices notices;
   private final JoinNotices joinNotices;
@@ -45,6 +47,7 @@ public final class NodeMonitor {
   private long nextJoinSampleNs = System.nanoTime();
   private long lastDutyNs = System.nanoTime();
   private long resumedNs = lastDutyNs;
+  private long lastApplied;
 
   public NodeMonitor(
       ReplicaPlan plan,
@@ -52,7 +55,9 @@ public final class NodeMonitor {
       NodeStorage files,
       HostClocks clocks,
       NodeCounters counters,
-      Upkeep upkeep) {
+      Upkeep upkeep,
+      Activity activity) {
+    this.activity = activity;
     this.node = node;
     this.clocks = clocks;
     this.counters = counters;
@@ -79,6 +84,10 @@ public final class NodeMonitor {
     ReplicaProtocol protocol = node.protocol();
     counters.role(protocol.role(), protocol.view());
     long applied = node.applied(); // first, so that a backup finds these records' outputs counted
+    if (applied != lastApplied || node.isCatchingUp()) {
+      lastApplied = applied;
+      activity.onWork();
+    }
     counters.state(node);
     node.sharedRole().progress(protocol.committed(), isMemberSilent(protocol, nowNs));
     upkeep.show(counters);

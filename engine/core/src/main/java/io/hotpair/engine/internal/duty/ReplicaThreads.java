@@ -15,6 +15,7 @@ import io.hotpair.engine.internal.launch.ReplicaSettings;
 import io.hotpair.engine.internal.liveness.LivenessClient;
 import io.hotpair.engine.internal.liveness.LivenessListener;
 import io.hotpair.engine.internal.storage.PeriodicForce;
+import io.hotpair.engine.internal.threads.Activity;
 import io.hotpair.engine.internal.threads.AgentThread;
 import io.hotpair.engine.internal.threads.Pulse;
 import io.hotpair.engine.internal.threads.UseGuard;
@@ -61,6 +62,7 @@ public final class ReplicaThreads implements AutoCloseable {
   private final FailureLatch failure;
   private final IsolatedFaults faults;
   private final Duties duties;
+  private final Activity activity;
   private final Deque<AgentThread> runners = new ArrayDeque<>();
 
   /** Keeps another thread from closing the replica during {@link #doWork}. */
@@ -75,7 +77,12 @@ public final class ReplicaThreads implements AutoCloseable {
   private AgentInvoker invoker;
 
   public ReplicaThreads(
-      ReplicaPlan plan, MediaDriverLauncher driver, FailureLatch failure, Node node) {
+      ReplicaPlan plan,
+      MediaDriverLauncher driver,
+      FailureLatch failure,
+      Node node,
+      Activity activity) {
+    this.activity = activity;
     duties = new Duties(node, failure);
     faults = new IsolatedFaults(plan.log());
     this.driver = driver;
@@ -171,11 +178,9 @@ public final class ReplicaThreads implements AutoCloseable {
     startInBackground(new IsolatedAgent(agent, faults), idleNs);
   }
 
-  /**
-   * Repeats a background task until the replica fails. A failure of the task only raises a notice.
-   */
-  public void repeatIsolated(String name, IntSupplier work, long idleNs) {
-    startIsolated(new Repeated(name, work, failure), idleNs);
+  /** Like {@link #startIsolatedOnActivity}, for a task that is repeated until the replica fails. */
+  public void repeatIsolatedOnActivity(String name, IntSupplier work, long idleNs) {
+    startIsolatedOnActivity(new Repeated(name, work, failure), idleNs);
   }
 
   /** Starts slow work on a thread that mostly sleeps. Any exception stops the replica. */
@@ -186,6 +191,16 @@ public final class ReplicaThreads implements AutoCloseable {
   /** Repeats slow background work until the replica fails. Any exception stops the replica. */
   public void repeat(String name, IntSupplier work, long idleNs) {
     startInBackground(new Repeated(name, work, failure), idleNs);
+  }
+
+  /** Like {@link #startIsolated}, but the thread blocks while the node has no {@link Activity}. */
+  public void startIsolatedOnActivity(Agent agent, long idleNs) {
+    start(activity.idleStrategy(idleNs), new IsolatedAgent(agent, faults));
+  }
+
+  /** Like {@link #repeat}, but the thread blocks while the node has no {@link Activity}. */
+  public void repeatOnActivity(String name, IntSupplier work) {
+    start(activity.idleStrategy(BACKGROUND_IDLE_NS), new Repeated(name, work, failure));
   }
 
   /**
@@ -210,7 +225,7 @@ public final class ReplicaThreads implements AutoCloseable {
 
   /** Starts the tasks that pre-touch the journal's pages and flush its records to the disk. */
   public void startJournalTasks(ChronicleJournal journal) {
-    startIsolated(journal.pageToucher(), PAGES_IDLE_NS);
+    startIsolatedOnActivity(journal.pageToucher(), PAGES_IDLE_NS);
     if (settings.pipeline.durability() == Durability.FORCED) {
       return; // appending waits for the disk anyway
     }
@@ -220,7 +235,9 @@ public final class ReplicaThreads implements AutoCloseable {
               journal, settings.forceRecords, settings.forceIntervalNs, SystemNanoClock.INSTANCE);
       repeat("hotpair-force", force::doWork, force.lookIntervalNs());
     } else if (settings.writeBehindBytes > 0) {
-      startInBackground(journal.writeBehind(settings.writeBehindBytes), BACKGROUND_IDLE_NS);
+      start(
+          activity.idleStrategy(BACKGROUND_IDLE_NS),
+          journal.writeBehind(settings.writeBehindBytes));
     }
   }
 
@@ -233,6 +250,7 @@ public final class ReplicaThreads implements AutoCloseable {
     duties.expectEnd();
     callerTurns.shut();
     callerTurns.awaitIdle();
+    activity.end();
     while (!runners.isEmpty()) {
       CloseHelper.quietClose(runners.pop());
     }

@@ -40,6 +40,7 @@ public final class LivenessServer implements AutoCloseable {
   private final KeyRing keys;
 
   private final List<Connection> connections = new ArrayList<>();
+  private boolean isAnyReadable;
   private long polledAtNs;
   private long acceptedAtNs;
 
@@ -75,12 +76,23 @@ public final class LivenessServer implements AutoCloseable {
     return listener.getLocalAddress();
   }
 
+  /** Notes that a selector has reported one of the connections. */
+  public void onReadable() {
+    isAnyReadable = true;
+  }
+
+  /** Returns whether a poll could find anything, provided that a selector has the connections. */
+  public boolean hasNews(long nowNs) {
+    return isAnyReadable || nowNs - acceptedAtNs >= ACCEPT_NS;
+  }
+
   /** Checks for new and closed connections, if the polling interval has passed. */
   public void poll(long nowNs) {
     if (nowNs - polledAtNs < POLL_INTERVAL_NS) {
       return;
     }
     polledAtNs = nowNs;
+    isAnyReadable = false;
     if (nowNs - acceptedAtNs >= ACCEPT_NS) {
       acceptedAtNs = nowNs;
       accept();

@@ -97,12 +97,15 @@ public class OperatorRequests {
 
   /** Serves the pending request, if there is one. */
   public void serve(UnaryOperator<String> work, EventLog log) {
+    if (!request.toFile().exists()) {
+      return; // an exception for each missing file would be most of an idle thread's work
+    }
     try {
       String text = Files.readString(request, StandardCharsets.UTF_8);
       Files.delete(request);
       write(answer, work.apply(text));
     } catch (NoSuchFileException e) {
-      // There is no request.
+      // The operator has just withdrawn the request.
     } catch (IOException e) {
       log.event("requestNotRead", "file", request, "why", e.toString());
     }

@@ -113,9 +113,14 @@ public final class CheckedServiceFactory implements Supplier<ReplicatedService> 
 
   /** Returns how the replica reads a peer's snapshot (S8). Call this after {@link #launch}. */
   public StateRestorer restorer() {
-    return factory instanceof OwnedServices && ownsServing.get()
+    return isOfCommand() && ownsServing.get()
         ? StateRestorer.intoNew(this::replaceServing)
         : StateRestorer.IN_PLACE;
+  }
+
+  /** Returns whether one of Hotpair's commands runs the service, and so owns the JVM. */
+  public boolean isOfCommand() {
+    return factory instanceof OwnedServices;
   }
 
   private ReplicatedService replaceServing() {

@@ -23,9 +23,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Periodic maintenance that must run every 100 ms, even during a snapshot that takes minutes. It
- * checks the free disk space, preallocates the journal's next segment, stores digests, and serves
- * operator requests.
+ * Periodic maintenance that must run every 100 ms under load, even during a snapshot that takes
+ * minutes. It checks the free disk space, preallocates the journal's next segment, stores digests,
+ * and serves operator requests.
  */
 public final class Upkeep {
   private static final String NOTICE = "disk";

@@ -49,7 +49,11 @@ final class WatchdogAgent implements Agent, LivenessHandler {
    */
   private static final long LONG_TIMEOUT_NS = 10_000_000;
 
-  private static final long SHOW_INTERVAL_NS = 1_000_000;
+  /**
+   * How old the counters may be, unless the view changes. Updating them is much of an idle cycle.
+   */
+  private static final long SHOW_INTERVAL_NS = 10_000_000;
+
   private static final long MIRROR_DELAY_NS = 200_000_000;
 
   /** Readiness expires, so that neither a partition nor a hung duty thread keeps it. */
@@ -191,13 +195,16 @@ final class WatchdogAgent implements Agent, LivenessHandler {
   @Override
   public int doWork() {
     try {
-      if (lifelines != null) {
-        // Poll these first, so that a process's last messages are received before its exit is acted
-        // on.
-        lifelines.poll(System.nanoTime());
+      long beginNs = System.nanoTime();
+      boolean isCalm = protocol.isCalm(beginNs);
+      // Poll these first, so that a process's last messages are received before its exit is acted
+      // on.
+      if (lifelines != null && (!isCalm || !driver.isInvoked() || lifelines.hasNews(beginNs))) {
+        lifelines.poll(beginNs);
+        isCalm = protocol.isCalm(beginNs);
       }
       isReceiving = true;
-      int work = receive();
+      int work = receive(isCalm);
       isReceiving = false;
       long nowNs = System.nanoTime();
       protocol.onTick(nowNs);
@@ -235,11 +242,14 @@ final class WatchdogAgent implements Agent, LivenessHandler {
    * loop, because the media driver reads only one datagram per socket per invocation. Otherwise,
    * heartbeats that queued while this thread was descheduled would be processed seconds late, and a
    * dead node would appear alive for that long.
+   *
+   * @param isCalm whether no timeout is near. The sockets that the last wait has reported are then
+   *     enough.
    */
-  private int receive() {
+  private int receive(boolean isCalm) {
     int work = 0;
     for (int i = 0; i < RECEIVE_LIMIT; i++) {
-      int more = driver.invoke() + transport.poll(POLL_LIMIT);
+      int more = (isCalm ? driver.invokeInARow() : driver.invoke()) + transport.poll(POLL_LIMIT);
       if (more == 0) {
         isBehind = false;
         return work;
@@ -268,7 +278,7 @@ final class WatchdogAgent implements Agent, LivenessHandler {
 
   @Override
   public void onConnection(SocketChannel channel) {
-    driver.endWaitsOn(channel);
+    driver.endWaitsOn(channel, lifelines::onReadable);
   }
 
   @Override

@@ -27,6 +27,7 @@ import io.hotpair.engine.internal.launch.DriverLaunch;
 import io.hotpair.engine.internal.launch.ReplicaPlan;
 import io.hotpair.engine.internal.launch.ReplicaResources;
 import io.hotpair.engine.internal.launch.ReplicaSettings;
+import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
 import io.hotpair.engine.internal.status.DiskProbe;
 import io.hotpair.engine.internal.status.HeapProbe;
 import io.hotpair.engine.internal.status.ProcessFile;
@@ -42,6 +43,7 @@ import io.hotpair.engine.internal.storage.StorageRepair;
 import io.hotpair.engine.internal.storage.StoredViewFile;
 import io.hotpair.engine.internal.storage.Upkeep;
 import io.hotpair.engine.internal.text.Build;
+import io.hotpair.engine.internal.threads.Activity;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.node.Node;
@@ -98,6 +100,7 @@ public final class ReplicaWiring {
   private final HostClocks clocks;
   private final EpochNanoClock epochClock;
   private final NodeDirectory directory;
+  private final Activity activity = new Activity();
   private final LinkHolds holds;
   private final NodeSetup.OutputPorts outputPorts;
   private final Node node;
@@ -153,7 +156,7 @@ public final class ReplicaWiring {
         settings.isObserver
             ? LinkHolds.NONE
             : new LinkHolds(plan.application().feeding(), this::onUndeclaredLink);
-    outputPorts = NodeOutputs.ports(files, holds, driver::wake);
+    outputPorts = NodeOutputs.ports(files, holds, this::onLaggingFeed);
     node = opened(newNode(roles));
   }
 
@@ -266,7 +269,7 @@ public final class ReplicaWiring {
                 new NodeCounters(
                     driver.aeron(), settings.nodeId, group(), topology.nodeIds(), holds));
     Upkeep upkeep = new Upkeep(settings, files, node, log);
-    NodeMonitor monitor = new NodeMonitor(plan, node, files, clocks, counters, upkeep);
+    NodeMonitor monitor = new NodeMonitor(plan, node, files, clocks, counters, upkeep, activity);
     Agent sequencing = new ReplicaAgent(driver, transport, node, adapters, monitor, failure);
     // These three run at close, after the threads have stopped and before the earlier resources are
     // closed.
@@ -275,10 +278,11 @@ public final class ReplicaWiring {
     opened(this::storeLastState);
     opened(deleted::finish);
     opened(node.inProcess()::end); // in case a duty thread is in System.exit, and so never ends
-    ReplicaThreads threads = opened(new ReplicaThreads(plan, driver, failure, node));
+    ReplicaThreads threads = opened(new ReplicaThreads(plan, driver, failure, node, activity));
     stalls =
         new StallMonitor(
             settings.stallTimeoutNs, node.sharedRole()::isStopped, counters::stalls, log);
+    collectStartupGarbage();
     threads.startDuties(sequencing, new ApplyAgent(node, failure, log), stalls);
     if (!settings.isObserver) {
       threads.startLivenessConnections(cluster, node.sharedRole());
@@ -287,6 +291,24 @@ public final class ReplicaWiring {
     probe = new DiskProbe(settings.directory, counters.diskWaitsSinceNs(), log.notices());
     threads.startIsolated(probe, DiskProbe.IDLE_NS);
     return threads;
+  }
+
+  /**
+   * The first young collection under load would otherwise copy the startup's objects, which can
+   * take 60 ms. A full one takes longer than the failure-detection timeout, so it must end before
+   * the node can join a view. In a shared process, it would stop components that are already
+   * serving.
+   */
+  private void collectStartupGarbage() {
+    CheckedServiceFactory factory = plan.application().factory();
+    if (factory != null && factory.isOfCommand() && plan.threading().process() == null) {
+      System.gc();
+    }
+  }
+
+  private void onLaggingFeed() {
+    activity.onWork();
+    driver.wake();
   }
 
   /** Writes the file through which the operator's commands find this replica. */
@@ -350,7 +372,7 @@ public final class ReplicaWiring {
       threads.repeat("hotpair-links", links::doWork, ReplicaThreads.UPKEEP_IDLE_NS);
     }
     HeapProbe heap = new HeapProbe(log.notices());
-    threads.repeatIsolated(
+    threads.repeatIsolatedOnActivity(
         "hotpair-upkeep",
         () -> {
           heap.check();
@@ -359,10 +381,10 @@ public final class ReplicaWiring {
         ReplicaThreads.UPKEEP_IDLE_NS);
     snapshots.enableFor(node);
     stalls.watch(Job.SNAPSHOTS, snapshots.pulse(), () -> snapshots.position(node), () -> "");
-    threads.repeat("hotpair-snapshots", snapshots::doWork, ReplicaThreads.BACKGROUND_IDLE_NS);
-    threads.startIsolated(outputs, ReplicaThreads.BACKGROUND_IDLE_NS);
+    threads.repeatOnActivity("hotpair-snapshots", snapshots::doWork);
+    threads.startIsolatedOnActivity(outputs, ReplicaThreads.BACKGROUND_IDLE_NS);
     threads.startJournalTasks(journal);
-    threads.startIsolated(deleted, ReplicaThreads.UPKEEP_IDLE_NS);
+    threads.startIsolatedOnActivity(deleted, ReplicaThreads.UPKEEP_IDLE_NS);
   }
 
   /** Opens the file that publishes latencies. If that fails, the node serves without the file. */

@@ -24,7 +24,8 @@ public final class LaggingFeeds {
   /**
    * Creates an instance without subscribers.
    *
-   * @param wake an action that wakes the network thread after outputs were sent.
+   * @param wake an action that wakes the background thread for new work, and the network thread
+   *     after outputs were sent.
    * @param onReadError a callback that receives the reason if a part of the log cannot be read.
    */
   public LaggingFeeds(Runnable wake, Consumer<String> onReadError) {
@@ -35,11 +36,13 @@ public final class LaggingFeeds {
   /** Takes over a lagging subscriber. Call this on the apply thread. */
   void take(LaggingFeed late) {
     arriving.add(late);
+    wake.run();
   }
 
   /** Runs a search between the feeds' turns. Call this on the apply thread. */
   void take(OutputSearch search) {
     searches.add(search);
+    wake.run();
   }
 
   /**

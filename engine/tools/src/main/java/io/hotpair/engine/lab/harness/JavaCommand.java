@@ -48,7 +48,7 @@ public final class JavaCommand {
    */
   public static final List<String> OF_NODES =
       List.of(
-          "-Xms32m",
+          "-Xms48m",
           "-Xmn4m",
           "-Xmx1g",
           "-XX:+UseSerialGC",

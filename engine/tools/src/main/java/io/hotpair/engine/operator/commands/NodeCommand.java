@@ -81,6 +81,7 @@ public final class NodeCommand extends Subcommand {
           ServingNode node = new ServingNode(replica, process, lifetime.part(), monitor, out());
           nodes.add(node.linked(system, each).asServer());
         }
+        System.gc(); // a later one would stop the components that are already serving
         Server.serveAll(nodes, err());
       }
     }

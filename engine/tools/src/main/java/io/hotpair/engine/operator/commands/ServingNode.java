@@ -96,7 +96,7 @@ final class ServingNode {
       log.events().event("serving", "counters", replica.driverDirectory());
       StartLine.print(out, name, settings, "service " + settings.get(Setting.SERVICE));
       monitor.onStarted(settings, replica);
-      return lifetime.await();
+      return lifetime.awaitWithoutCollecting();
     } finally {
       monitor.onStopped(settings);
     }

@@ -19,10 +19,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class CompilerPriority {
   /**
-   * Leaves C2 a tenth of a normal thread's share. A lower priority would be unsafe, because C2
-   * briefly holds locks that other threads need.
+   * Leaves C2 two fifths of a normal thread's share. With less, a node under load stays in slow
+   * code for much longer, and that code takes the time that C2 needs. C2 also briefly holds locks
+   * that other threads need.
    */
-  static final int NICE_INCREMENT = 10;
+  static final int NICE_INCREMENT = 4;
 
   private static final int PRIO_PROCESS = 0;
 

@@ -126,11 +126,15 @@ public final class Lifetime {
    *
    * <p>Call this method after startup is complete, because it begins with a garbage collection that
    * clears the startup garbage. Without that collection, eden would eventually fill up and be
-   * collected under load. In measurements, such a collection occurred 50 s after startup, and
-   * stopped each node's heartbeats for 49 to 63 ms.
+   * collected under load.
    */
   public Throwable await() throws InterruptedException {
     System.gc();
+    return awaitWithoutCollecting();
+  }
+
+  /** Like {@link #await}, for a node, which must not pause once it has started. */
+  public Throwable awaitWithoutCollecting() throws InterruptedException {
     return ends.take().orElse(null);
   }
 }

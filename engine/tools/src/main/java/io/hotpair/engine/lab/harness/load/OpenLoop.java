@@ -31,6 +31,9 @@ public class OpenLoop implements AutoCloseable {
   /** A longer latency is reported as this one. */
   public static final long LONGEST_LATENCY_NS = TimeUnit.HOURS.toNanos(1);
 
+  /** A load of this length hardly meets a GC pause, and a collection would delay it too much. */
+  private static final long SHORT_LOAD_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
   private static final int DIGITS = 3;
   private static final int BURST_LIMIT = 16;
   private static final double NS_PER_SECOND = 1e9;
@@ -120,10 +123,16 @@ public class OpenLoop implements AutoCloseable {
     late = 0;
     givenUpBefore = givenUp();
     isFinishing = false;
-    // Collect now, because a later GC pause in this thread would look like a slow answer.
-    System.gc();
+    collectGarbage();
     startNs = clock.nanoTime();
     phase = Phase.WARMING_UP;
+  }
+
+  /** Collects now, because a later GC pause in this thread would look like a slow answer. */
+  private void collectGarbage() {
+    if (measuredNs > SHORT_LOAD_NS) {
+      System.gc();
+    }
   }
 
   private int turn() {
@@ -139,7 +148,7 @@ public class OpenLoop implements AutoCloseable {
       }
       case SETTLING -> {
         if (isWaitOver()) {
-          System.gc();
+          collectGarbage();
           startNs = Math.max(startNs, clock.nanoTime() - warmUpNs);
           counted = 0;
           late = 0;
