@@ -1,8 +1,11 @@
 package io.hotpair.benchmarks;
 
 import io.hotpair.benchmarks.rig.IdleRig;
+import io.hotpair.benchmarks.rig.LoadOptions;
 import io.hotpair.benchmarks.rig.ReplayRig;
+import io.hotpair.benchmarks.rig.ShortSliceRig;
 import io.hotpair.benchmarks.rig.SlicedRig;
+import io.hotpair.benchmarks.rig.Slices;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.HotpairSystem;
 import io.hotpair.benchmarks.system.OtherBuild;
@@ -23,6 +26,9 @@ import picocli.CommandLine.Option;
         "Compares Hotpair with another system, another build, or itself under another setting."
             + " The runs alternate, with the same load and the same service.")
 final class CompareCommand extends RateCommand {
+  private static final int SLICED_RUNS = 2;
+  private static final double SLICED_SECONDS = 12;
+
   enum Measure {
     LATENCY,
     THROUGHPUT,
@@ -67,6 +73,13 @@ final class CompareCommand extends RateCommand {
       defaultValue = "latency")
   private Measure measure;
 
+  @Option(
+      names = "--slice-ms",
+      paramLabel = "MS",
+      description =
+          "Compare the latency of two systems in at least 70 pairs of slices of this length, from 60 to 200. This resolves a difference of 10%% in about five minutes. The defaults become --rate 10000 --runs 2 --seconds 12 --set hotpair.warm.up=failover.")
+  private Integer sliceMs;
+
   @Override
   boolean supportsHeadline() {
     return other.peer == null || other.peer == LoadArguments.Peer.AERON_CLUSTER;
@@ -81,6 +94,10 @@ final class CompareCommand extends RateCommand {
     if (measure == Measure.REPLAY && other.peer != null) {
       throw new CommandException("only Hotpair's journals can be replayed. Omit --peer");
     }
+    if (sliceMs != null) {
+      compareInShortSlices();
+      return;
+    }
     List<BenchSystem> systems = systems();
     int count = systems.size();
     switch (measure) {
@@ -94,6 +111,21 @@ final class CompareCommand extends RateCommand {
       case BURST -> measure(systems, burst.rig(load, count, rates.get(0)));
       case IDLE -> measure(systems, new IdleRig(load.options(2 * count), rates.get(0)));
     }
+  }
+
+  private void compareInShortSlices() {
+    load.defaultTo(SLICED_RUNS, SLICED_SECONDS);
+    load.skipDataPathWarmUp();
+    List<BenchSystem> systems = systems();
+    if (measure != Measure.LATENCY || systems.size() != 2) {
+      throw new CommandException(
+          "--slice-ms compares the latency of exactly two systems. Omit --measure, and name one other system");
+    }
+    List<Long> loads = isGiven("--rate") ? rates : rates.subList(0, 1);
+    LoadOptions options = load.options(2 * loads.size());
+    measure(
+        systems,
+        new SlicedRig(new ShortSliceRig(options, loads), Slices.ofShort(options, sliceMs)));
   }
 
   private List<BenchSystem> systems() {

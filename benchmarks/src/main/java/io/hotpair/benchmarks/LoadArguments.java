@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -181,6 +182,19 @@ final class LoadArguments {
       day = orders == null ? TradingDay.generate(seed) : TradingDay.read(orders);
     }
     return Optional.ofNullable(day);
+  }
+
+  /** Replaces the defaults of {@code --runs} and {@code --seconds}, except with {@code --quick}. */
+  void defaultTo(int defaultRuns, double defaultSeconds) {
+    if (!isQuick) {
+      runs = Objects.requireNonNullElse(runs, defaultRuns);
+      seconds = Objects.requireNonNullElse(seconds, defaultSeconds);
+    }
+  }
+
+  /** Saves the nodes' own warm-up of the data path, unless {@code --set} asks for it. */
+  void skipDataPathWarmUp() {
+    overrides.putIfAbsent(Setting.WARM_UP.key(), "failover");
   }
 
   int runs() {

@@ -49,6 +49,10 @@ abstract class RigCommand implements Runnable {
     return this instanceof Headline;
   }
 
+  final boolean isGiven(String option) {
+    return spec.commandLine().getParseResult().hasMatchedOption(option);
+  }
+
   /** Runs the rig, and compares the first system with each of the others. */
   final void measure(List<BenchSystem> systems, Rig rig) {
     if (load.isHeadline() && !supportsHeadline()) {

@@ -19,6 +19,7 @@ import org.objectweb.asm.Type;
 final class CallRewriter extends MethodVisitor {
   private static final String CALLS = Type.getInternalName(Calls.class);
   private static final String SOCKET = Type.getInternalName(DatagramChannel.class);
+  private static final String NATIVE_CALLS = "io/hotpair/transport/socket/UdpCalls";
   private static final Set<String> CLOCKS = Set.of("nanoTime", "currentTimeMillis");
 
   /** Agrona's buffers call each other, which is still one copy. */
@@ -92,6 +93,7 @@ final class CallRewriter extends MethodVisitor {
     if ((owner.equals(SOCKET) && name.matches("receive|read|write"))
         || (is(owner, Selector.class) && name.matches("select|selectNow|wakeup"))
         || (owner.equals("java/nio/channels/FileChannel") && name.matches("read|write|force"))
+        || (owner.equals(NATIVE_CALLS) && name.matches("recvmsg|recvfrom|setsockopt"))
         || (is(owner, Thread.class) && name.equals("yield"))) {
       return "onSystemCall";
     }

@@ -25,6 +25,9 @@ public interface Meter extends AutoCloseable {
   /** Lets the build's time pass with its work, so that timers add no more calls on a slow host. */
   void stepClock();
 
+  /** Trades one order, and counts all datagrams that it causes, including the delayed ones. */
+  long datagramsOfLoneOrder();
+
   /** Keeps the cluster connected. Call this every few milliseconds while another meter trades. */
   void keepAlive();
 

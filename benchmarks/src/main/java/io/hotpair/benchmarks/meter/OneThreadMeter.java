@@ -19,6 +19,9 @@ public final class OneThreadMeter implements Meter, AnswerListener {
   /** A batch that makes no progress for this many rounds is finished without being timed. */
   private static final int MAX_IDLE_ROUNDS = 10_000;
 
+  /** Longer than the primary delays its second answer. */
+  private static final long LONE_NS = 15_000_000;
+
   private final Tally tally = Calls.TALLY;
   private final Map<Figure, DoubleHistogram> figures = new EnumMap<>(Figure.class);
   private final List<UnsafeBuffer> orders;
@@ -56,6 +59,16 @@ public final class OneThreadMeter implements Meter, AnswerListener {
     }
     record(Figure.CHECKSUMS, tally.checksums - checksums, count);
     record(Figure.COPIES, tally.copies - copies, count);
+  }
+
+  @Override
+  public long datagramsOfLoneOrder() {
+    long before = tally.datagrams;
+    tradeOne();
+    for (long startNs = Calls.nanoTime(); Calls.nanoTime() - startNs < LONE_NS; ) {
+      cluster.poll();
+    }
+    return tally.datagrams - before;
   }
 
   /**

@@ -2,6 +2,8 @@ package io.hotpair.benchmarks.meter;
 
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
+import io.hotpair.transport.sbe.AckDecoder;
+import io.hotpair.transport.sbe.MessageHeaderDecoder;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -10,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Counts one thread's calls, and adds up the legs of an order's path. */
 final class Tally {
   // The streams whose datagrams end a leg. Their ids are part of the wire protocol.
+  private static final int CONTROL = 101;
   static final int RECORDS = 102;
   static final int INGRESS = 104;
   static final int ANSWERS = 105;
@@ -19,6 +22,9 @@ final class Tally {
   long clockReads;
   long checksums;
   long copies;
+
+  /** The datagrams with data, apart from heartbeats and views. */
+  long datagrams;
 
   long pathSystemCalls;
   long pathClockReads;
@@ -72,6 +78,9 @@ final class Tally {
     }
     systemCalls++;
     int stream = streamOf(datagram, start, length);
+    if (stream != NO_STREAM && (stream != CONTROL || isAck(datagram, start))) {
+      datagrams++;
+    }
     if (stream == ANSWERS && client == null) {
       client = target;
     }
@@ -80,6 +89,13 @@ final class Tally {
         && (stream != ANSWERS || target.equals(client))) {
       endLeg();
     }
+  }
+
+  private static boolean isAck(ByteBuffer datagram, int start) {
+    int message = start + DataHeaderFlyweight.HEADER_LENGTH;
+    int template =
+        Byte.toUnsignedInt(datagram.get(message + MessageHeaderDecoder.templateIdEncodingOffset()));
+    return template == AckDecoder.TEMPLATE_ID;
   }
 
   private static int streamOf(ByteBuffer datagram, int start, int length) {

@@ -61,7 +61,8 @@ final class ResultsPage {
         **Nothing here was measured on a real network.** A load with a rate is open-loop, and latency counts from each operation's intended
         send time. The systems in one table ran in turn. Compare values only within one table. A value is the median of all runs, slices
         or faults, followed by their range. A ratio is the median over their pairs. It is "not significant" unless the pairs pass a sign test at 5%.
-        The slices of one run share their processes, so trust only large ratios.
+        The slices of one run share their processes, so trust only large ratios. **If a system's warm-up load reached `--warm-up`, its JIT compilers were
+        still busy,** and its values can be several times too high.
 
         The [benchmarks README](../benchmarks/README.md#the-results-page) explains how to produce this page, and describes the
         [method](../benchmarks/README.md#method) and [Aeron Cluster's setup](../benchmarks/README.md#other-systems).
@@ -103,6 +104,9 @@ final class ResultsPage {
       paragraph(Tables.byLabel(result, heads, layout.rows()));
     } else {
       paragraph(Tables.bySystem(result, layout.rows()));
+    }
+    if (section != Section.COLD) {
+      result.compilerWarnings().forEach(this::paragraph);
     }
     if (section == Section.HEADLINE || section == Section.RECORDED) {
       paragraph(ordersOf(result));

@@ -12,7 +12,7 @@ public enum Section {
   HEADLINE(
       "bench compare PEERS OLDER WORKLOAD --measure cost",
       "--rate 10000 --runs 5 --warm-up 40 --seconds 20",
-      "--rate 10000 --runs 2 --warm-up 25 --seconds 10 --set hotpair.warm.up=failover",
+      "--rate 10000 --runs 2 --warm-up 40 --seconds 10 --set hotpair.warm.up=failover",
       "--rate 500 --runs 1 --warm-up 0 --seconds 0.2"),
   METER(
       "bench meter OLDER",
@@ -37,12 +37,12 @@ public enum Section {
   FORCED(
       "bench compare PEERS WORKLOAD --set hotpair.durability=forced",
       "--rate 10000 --runs 5 --warm-up 40 --seconds 20",
-      "--rate 10000 --runs 2 --warm-up 20 --seconds 4 --set hotpair.warm.up=failover",
+      "--rate 10000 --runs 2 --warm-up 30 --seconds 4 --set hotpair.warm.up=failover",
       "--rate 500 --runs 1 --warm-up 0 --seconds 0.2"),
   TRADERS(
       "bench traders",
       "--rate 10000 --runs 5 --warm-up 40 --seconds 20",
-      "--rate 10000 --runs 3 --warm-up 25 --seconds 4",
+      "--rate 10000 --runs 2 --warm-up 35 --seconds 4",
       "--rate 500 --runs 1 --warm-up 0 --seconds 0.2 --users 2"),
   REPLAY(
       "bench replay WORKLOAD",
@@ -62,12 +62,12 @@ public enum Section {
   IDLE(
       "bench idle WORKLOAD",
       "--rate 10000 --runs 3 --warm-up 40 --seconds 15",
-      "--rate 10000 --runs 1 --warm-up 6 --seconds 3",
+      "--rate 10000 --runs 1 --warm-up 25 --seconds 5",
       "--rate 500 --runs 1 --warm-up 0 --seconds 0.2"),
   SETUPS(
       "bench setups --size 100",
       "--rate 10000 --runs 5 --warm-up 40 --seconds 20",
-      "--rate 10000 --runs 3 --warm-up 12 --seconds 3 --set hotpair.warm.up=failover",
+      "--rate 10000 --runs 2 --warm-up 35 --seconds 3 --set hotpair.warm.up=failover",
       "--rate 500 --runs 1 --warm-up 0 --seconds 0.2"),
   KILLED(
       "bench compare --peer aeron-cluster --peer-timeout-ms 120 OLDER WORKLOAD --measure failover",

@@ -80,7 +80,7 @@ record SectionLayout(String title, String method, List<Row> rows) {
         """
         The headline workload is the sample order book with its outputs and a subscriber, at an Ethernet MTU. Aeron Cluster runs the
         same order book on three nodes, and sends the same outputs through its egress. *Run-queue delay* is the time for which a thread
-        was ready to run but had no core. If a system's warm-up load reached `--warm-up`, that system was still compiling.
+        was ready to run but had no core.
         """,
         List.of(
             P50,
@@ -240,7 +240,8 @@ record SectionLayout(String title, String method, List<Row> rows) {
             Row.of("CPU time of nodes and client per 100,000 operations, ms", "all CPU ms/100k"),
             NETWORK,
             UNANSWERED,
-            RUN_QUEUE));
+            RUN_QUEUE,
+            WARM_UP));
   }
 
   private static SectionLayout killed() {

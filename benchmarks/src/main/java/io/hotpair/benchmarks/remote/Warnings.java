@@ -126,7 +126,8 @@ final class Warnings {
     for (RunResult run : runs) {
       String name = run.system() + ", " + run.label() + ": ";
       ToDoubleFunction<String> figure = key -> run.figures().getOrDefault(key, 0.0);
-      if (figure.applyAsDouble("warm-up s") >= maxWarmUpSeconds && !run.curve().isEmpty()) {
+      if (figure.applyAsDouble(RunResult.COMPILERS) > RunResult.QUIET_COMPILERS
+          || (figure.applyAsDouble("warm-up s") >= maxWarmUpSeconds && !run.curve().isEmpty())) {
         warnings.add(run.system() + ": The JIT compilers had not finished. Raise --warm-up.");
       }
       if (figure.applyAsDouble("late %") > MAX_LATE_PERCENT) {

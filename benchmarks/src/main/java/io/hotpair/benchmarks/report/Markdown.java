@@ -27,6 +27,11 @@ public final class Markdown {
     if (result.ratios().stream().anyMatch(ratio -> ratio.pairs() > 1)) {
       text.append('\n').append(ratios(result, "pairs of runs", Markdown::pairs));
     }
+    if (result.ratios().stream().anyMatch(ratio -> ratio.interval().isPresent())) {
+      text.append('\n')
+          .append(ratios(result, "pairs, with its interval", r -> r.interval().orElse("")));
+    }
+    result.compilerWarnings().forEach(warning -> text.append('\n').append(warning).append('\n'));
     return text.toString();
   }
 

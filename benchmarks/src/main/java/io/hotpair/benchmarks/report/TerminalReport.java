@@ -33,6 +33,7 @@ public final class TerminalReport {
     if (result.spreads().stream().anyMatch(s -> s.figure().startsWith(RunQueueLatency.NAME))) {
       text.append('\n').append(RunQueueLatency.MEANING);
     }
+    result.compilerWarnings().forEach(warning -> text.append('\n').append(warning).append('\n'));
     return text.toString().lines().map(Terminal::wrap).collect(Collectors.joining("\n", "", "\n"));
   }
 
@@ -64,6 +65,9 @@ public final class TerminalReport {
       if (ratio.pairs() > 1) {
         table.put(row, systems + ", run by run", Markdown.pairs(ratio));
       }
+      ratio
+          .interval()
+          .ifPresent(text -> table.put(row, systems + ", ratio within the pairs", text));
     }
     return tables;
   }

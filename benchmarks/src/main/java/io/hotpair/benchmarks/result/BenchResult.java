@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -32,6 +34,10 @@ public record BenchResult(
   public static final ObjectMapper JSON =
       JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
+  /** These figures are 0 in many runs. */
+  private static final Set<String> WITHOUT_RATIO =
+      Set.of(RunResult.SNAPSHOT_RAN, RunResult.COMPILERS);
+
   /** Reads a file that was created by {@link #write}. */
   public static BenchResult read(Path file) {
     try {
@@ -52,15 +58,30 @@ public record BenchResult(
     }
   }
 
+  /** Returns a warning for each system and load whose JIT compilers were busy in most runs. */
+  public List<String> compilerWarnings() {
+    return spreads.stream()
+        .filter(it -> it.figure().equals(RunResult.COMPILERS))
+        .filter(it -> it.median() > RunResult.QUIET_COMPILERS)
+        .map(
+            it ->
+                String.format(
+                    Locale.ROOT,
+                    "Not warm: the JIT compilers took %.0f%% of a core for %s, %s. The result includes their effect.",
+                    it.median(),
+                    it.system(),
+                    it.label()))
+        .toList();
+  }
+
   /** Creates a result from runs, and compares the first system with each of the others. */
   public static BenchResult of(
       String command,
       Machine machine,
       Map<String, Map<String, String>> settings,
       List<RunResult> runs) {
-    List<Spread> spreads = spreads(runs);
-    return new BenchResult(
-        command, machine, settings, runs, spreads, ratios(settings, spreads, runs));
+    String first = settings.isEmpty() ? "" : settings.keySet().iterator().next();
+    return new BenchResult(command, machine, settings, runs, spreads(runs), ratiosOf(first, runs));
   }
 
   private static List<Spread> spreads(List<RunResult> runs) {
@@ -79,10 +100,10 @@ public record BenchResult(
     return spreads;
   }
 
-  private static List<Ratio> ratios(
-      Map<String, Map<String, String>> settings, List<Spread> spreads, List<RunResult> runs) {
+  /** Compares one system with each of the others. */
+  public static List<Ratio> ratiosOf(String first, List<RunResult> runs) {
+    List<Spread> spreads = spreads(runs);
     List<Ratio> ratios = new ArrayList<>();
-    String first = settings.isEmpty() ? "" : settings.keySet().iterator().next();
     for (Spread one : spreads) {
       if (!one.system().equals(first)) {
         continue;
@@ -92,7 +113,7 @@ public record BenchResult(
             !other.system().equals(first)
                 && other.label().equals(one.label())
                 && other.figure().equals(one.figure());
-        if (isPair && other.median() != 0 && !one.figure().equals(RunResult.SNAPSHOT_RAN)) {
+        if (isPair && other.median() != 0 && !WITHOUT_RATIO.contains(one.figure())) {
           ratios.add(Ratio.of(one, other, byRun(one, runs), byRun(other, runs)));
         }
       }

@@ -2,8 +2,10 @@ package io.hotpair.benchmarks.result;
 
 import io.hotpair.engine.lab.harness.load.Latencies;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A comparison of two systems on one metric. Runs with the same number form a pair. The two runs of
@@ -14,6 +16,9 @@ import java.util.Map;
  * @param lower the number of pairs in which the first system's value was lower
  * @param ties the number of pairs with equal values
  * @param pairRatio the median of the ratios within each pair
+ * @param pairRatioLow the lower end of that median's 95% confidence interval, or 0 without enough
+ *     pairs
+ * @param pairRatioHigh the upper end, or 0
  */
 public record Ratio(
     String label,
@@ -24,7 +29,11 @@ public record Ratio(
     int pairs,
     int lower,
     int ties,
-    double pairRatio) {
+    double pairRatio,
+    double pairRatioLow,
+    double pairRatioHigh) {
+  private static final double ERROR_RATE = 0.05;
+
   static Ratio of(
       Spread one, Spread other, Map<Integer, Double> ownRuns, Map<Integer, Double> otherRuns) {
     int lower = 0;
@@ -38,6 +47,8 @@ public record Ratio(
         ratios.add(run.getValue() / beside);
       }
     }
+    Collections.sort(ratios);
+    int outside = maxMinority(ratios.size());
     return new Ratio(
         one.label(),
         one.figure(),
@@ -47,7 +58,25 @@ public record Ratio(
         ratios.size(),
         lower,
         ties,
-        ratios.isEmpty() ? Double.NaN : Latencies.median(ratios));
+        ratios.isEmpty() ? Double.NaN : Latencies.median(ratios),
+        outside < 0 ? 0 : ratios.get(outside),
+        outside < 0 ? 0 : ratios.get(ratios.size() - 1 - outside));
+  }
+
+  /**
+   * Returns the largest minority that passes the two-sided sign test, or -1 if none does. That many
+   * pairs also lie on each side of the confidence interval, whatever their distribution.
+   */
+  private static int maxMinority(int pairs) {
+    double logTerm = pairs * Math.log(0.5); // the term itself underflows above a thousand pairs
+    double chance = Math.exp(logTerm);
+    int minority = 0;
+    while (2 * chance < ERROR_RATE) {
+      minority++;
+      logTerm += Math.log((pairs - minority + 1.0) / minority);
+      chance += Math.exp(logTerm);
+    }
+    return minority - 1;
   }
 
   /**
@@ -56,14 +85,7 @@ public record Ratio(
    */
   public boolean pairsAgree() {
     int unequal = pairs - ties;
-    int minority = Math.min(lower, unequal - lower);
-    double term = Math.pow(0.5, unequal);
-    double chance = term;
-    for (int k = 1; k <= minority; k++) {
-      term = term * (unequal - k + 1) / k;
-      chance += term;
-    }
-    return pairRatio != 1 && 2 * chance < 0.05;
+    return pairRatio != 1 && Math.min(lower, unequal - lower) <= maxMinority(unequal);
   }
 
   /**
@@ -89,6 +111,19 @@ public record Ratio(
   public String verdict() {
     String doubt = hasEnoughPairs() ? " (not significant)" : " (too few runs)";
     return text(pairs > 0 ? pairRatio : ratio) + (pairsAgree() ? "" : doubt);
+  }
+
+  /** Words the median ratio within the pairs with its confidence interval, if it has one. */
+  public Optional<String> interval() {
+    return pairRatioHigh > 0
+        ? Optional.of(
+            Table.number(pairRatio)
+                + " (95%: "
+                + Table.number(pairRatioLow)
+                + " to "
+                + Table.number(pairRatioHigh)
+                + ")")
+        : Optional.empty();
   }
 
   /** Returns the number of pairs in which the first system's value was higher. */

@@ -26,6 +26,15 @@ public record RunResult(
   /** The figure for the total time in which the client's machine did not run at all. */
   public static final String STALLED = "machine stood still ms";
 
+  /** The figure for the CPU time of all JIT compilers during the run. */
+  public static final String COMPILERS = "compilers % of a core";
+
+  /** Above this value of {@link #COMPILERS}, a run measures the compilers as well. */
+  public static final double QUIET_COMPILERS = 5;
+
+  /** The figure for the number of times that a running node was removed from the view. */
+  public static final String DROPPED_OUT = "nodes dropped out";
+
   /** Copies the collections, preserving their order. */
   public RunResult {
     figures = new LinkedHashMap<>(figures);

@@ -34,7 +34,8 @@ public record BackupRig(LoadOptions options, long rate, BenchSystem backedUp) im
             () -> LastBackup.read(primary).isPresent(),
             backup::requireAlive);
       }
-      Measurement measured = trial.measure(options.plan(rate));
+      trial.warmUp(rate);
+      Measurement measured = trial.measure(options.measured(rate));
       Map<String, Double> figures = measured.figures();
       if (backup != null) {
         backup.requireAlive();

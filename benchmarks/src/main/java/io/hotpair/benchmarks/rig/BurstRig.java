@@ -78,7 +78,9 @@ public record BurstRig(LoadOptions options, long rate, double idleSeconds) imple
       trouble.put("client JIT ms", (double) clientJit.sampleMs());
 
       trial.warmUp(rate);
+      JitActivity steadyJit = JitActivity.ofClientAnd(trial);
       Histogram steady = trial.load(options.measured(rate)).latencies();
+      trouble.put(RunResult.COMPILERS, steadyJit.percentOfCore());
       Map<String, Double> figures = compare(log.between(0, SECOND_NS), steady);
       figures.putAll(trouble);
       trial.checkOutputs();

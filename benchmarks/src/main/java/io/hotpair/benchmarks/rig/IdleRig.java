@@ -27,6 +27,7 @@ public record IdleRig(LoadOptions options, long rate) implements Rig {
       trial.idle(options.seconds());
       Map<String, Double> figures = trial.resources().idleSince(before, System.nanoTime() - fromNs);
       figures.put("nodes JIT ms", (double) jit.sampleMs());
+      figures.put(RunResult.COMPILERS, jit.percentOfCore());
       findings.add(new RunResult(system.name(), "idle", run, figures, List.of(), List.of()));
     }
   }

@@ -97,7 +97,7 @@ public record LatencyRig(LoadOptions options, List<Long> rates, boolean measures
         trial.system().requireUndisrupted(disruptions);
         requireAnswers(measured.load(), rate);
       } else if (trial.system().disruptions() > disruptions) {
-        figures.put("nodes dropped out", (double) (trial.system().disruptions() - disruptions));
+        figures.put(RunResult.DROPPED_OUT, (double) (trial.system().disruptions() - disruptions));
       }
       if (rate == HIGHEST) {
         // At saturation, latencies only reflect the backlog.

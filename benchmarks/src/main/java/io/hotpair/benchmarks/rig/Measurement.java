@@ -13,7 +13,11 @@ import java.util.Map;
  * caused.
  */
 record Measurement(
-    LoadResult load, List<double[]> series, RunQueueLatency runQueue, long stalledNs) {
+    LoadResult load,
+    List<double[]> series,
+    RunQueueLatency runQueue,
+    long stalledNs,
+    double compilersPercent) {
   static final String RUN_QUEUE_MAX = RunQueueLatency.NAME + " max µs";
 
   private static final double NS_PER_MS = 1e6;
@@ -36,6 +40,7 @@ record Measurement(
     figures.put(RunQueueLatency.NAME + " p99 µs", runQueue.p99Micros());
     figures.put(RUN_QUEUE_MAX, runQueue.maxMicros());
     figures.put(RunResult.STALLED, stalledNs / NS_PER_MS);
+    figures.put(RunResult.COMPILERS, compilersPercent);
     figures.put("answers/s", load.answersPerSecond());
     figures.put("late %", load.offered() == 0 ? 0 : 100.0 * load.late() / load.offered());
     figures.put("unanswered", (double) load.lost());

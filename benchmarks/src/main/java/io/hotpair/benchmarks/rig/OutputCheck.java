@@ -23,6 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * thread-safe.
  */
 final class OutputCheck {
+  static final String P50 = "output p50 µs";
   static final String P99 = "output p99 µs";
 
   /** How long the recipients may receive nothing before the remaining outputs count as lost. */
@@ -87,7 +88,7 @@ final class OutputCheck {
     figures.put("fills", (double) (expected.fills() - fillsBefore));
     Histogram latencies = latenciesFrom(firstSample);
     if (latencies.getTotalCount() > 0) {
-      figures.put("output p50 µs", Latencies.micros(latencies, 50));
+      figures.put(P50, Latencies.micros(latencies, 50));
       figures.put(P99, Latencies.micros(latencies, 99));
     }
     return figures;

@@ -1,5 +1,7 @@
 package io.hotpair.benchmarks.rig;
 
+import io.hotpair.benchmarks.result.BenchResult;
+import io.hotpair.benchmarks.result.Ratio;
 import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.result.Table;
 import io.hotpair.benchmarks.result.Terminal;
@@ -26,6 +28,7 @@ public final class ResultCollector {
   private final List<String> troubles = new ArrayList<>();
   private final boolean printsFigures;
   private int repeats;
+  private String firstSystem = "";
 
   public ResultCollector(PrintStream out) {
     this(out, true);
@@ -43,6 +46,7 @@ public final class ResultCollector {
    */
   public void gather(Rig rig, List<BenchSystem> systems, int runs) {
     repeats = runs > 1 ? MAX_REPEATS : 0;
+    firstSystem = systems.get(0).name();
     rig.prepare(systems, this);
     List<BenchSystem> order = new ArrayList<>(systems);
     for (int run = 1; run <= runs; run++) {
@@ -99,6 +103,17 @@ public final class ResultCollector {
    * mean nothing. It makes {@link #requireComplete} fail instead.
    */
   public void add(RunResult result) {
+    if (addQuietly(result) && printsFigures) {
+      StringJoiner figures = new StringJoiner(",");
+      result
+          .figures()
+          .forEach((name, value) -> figures.add(" " + name + " " + Table.number(value)));
+      note(result.system() + " " + result.label() + " run " + result.run() + ":" + figures);
+    }
+  }
+
+  /** Like {@link #add}, without printing the result. Returns whether it was stored. */
+  boolean addQuietly(RunResult result) {
     if (hasNoAnswers(result.figures())) {
       String trouble =
           result.system()
@@ -109,15 +124,24 @@ public final class ResultCollector {
               + " got no answers in time. Lower --clients or the rate, or stop other work on this machine";
       troubles.add(trouble);
       note(trouble);
-      return;
+      return false;
     }
     keep(result);
-    if (!printsFigures) {
-      return;
+    return true;
+  }
+
+  /** Prints the ratio of the medians in one run's slices, which shows how much launches differ. */
+  void noteLatestPairs(int run, int slices) {
+    String label = results.isEmpty() ? "" : results.get(results.size() - 1).label();
+    List<RunResult> latest =
+        results.stream()
+            .filter(it -> it.label().equals(label) && it.run() > (run - 1) * slices)
+            .toList();
+    for (Ratio ratio : BenchResult.ratiosOf(firstSystem, latest)) {
+      if (ratio.figure().equals("p50 µs")) {
+        note(label + " run " + run + ": ratio of p50 " + ratio.interval().orElse(ratio.verdict()));
+      }
     }
-    StringJoiner figures = new StringJoiner(",");
-    result.figures().forEach((name, value) -> figures.add(" " + name + " " + Table.number(value)));
-    note(result.system() + " " + result.label() + " run " + result.run() + ":" + figures);
   }
 
   /** A short, cold run may get all its answers after its end. Their latencies are its result. */

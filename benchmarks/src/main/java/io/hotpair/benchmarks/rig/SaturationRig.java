@@ -134,9 +134,7 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
       figures.put("answers/s", count * (double) TimeUnit.SECONDS.toNanos(1) / tookNs);
       figures.put("outputs/op", (received() - receivedBefore) / (double) count);
       before.ifPresent(start -> figures.putAll(atLastOutput.orElseThrow().costSince(start, count)));
-      figures.put(
-          "compilers % of a core",
-          100.0 * TimeUnit.MILLISECONDS.toNanos(jit.sampleMs()) / (System.nanoTime() - startNs));
+      figures.put(RunResult.COMPILERS, jit.percentOfCore());
       figures.putAll(snapshots.figures());
       system.requireUndisrupted(disruptions);
       if (connected == 1) { // the order of several sessions' operations is unknown

@@ -2,11 +2,14 @@ package io.hotpair.benchmarks.rig;
 
 import static io.hotpair.benchmarks.rig.ResultCollector.runNamed;
 
+import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.rig.SteadyRig.Contender;
 import io.hotpair.benchmarks.system.BenchSystem;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -15,17 +18,11 @@ import org.jspecify.annotations.NullMarked;
  * pairs.
  */
 @NullMarked
-public record SlicedRig(SteadyRig rig) implements Rig {
-  private static final int MIN_SLICES = 10;
-
-  private static final double MAX_SLICE_SECONDS = 2;
-
-  /** The unmeasured load before a slice. It refills the processor's caches. */
-  private static final double LEAD_SECONDS = 0.25;
-
-  /** Returns a rig that compares in slices, unless the processes are to be measured cold. */
+public record SlicedRig(SteadyRig rig, Slices slices) implements Rig {
+  /** Returns a rig that compares in long slices, unless the processes are to be measured cold. */
   public static Rig ifWarm(SteadyRig rig) {
-    return rig.options().warmUpSeconds() > 0 ? new SlicedRig(rig) : rig;
+    LoadOptions options = rig.options();
+    return options.warmUpSeconds() > 0 ? new SlicedRig(rig, Slices.ofLong(options)) : rig;
   }
 
   @Override
@@ -52,19 +49,31 @@ public record SlicedRig(SteadyRig rig) implements Rig {
       int load,
       int run,
       ResultCollector findings) {
-    int slices = Math.max(MIN_SLICES, (int) Math.ceil(rig.options().seconds() / MAX_SLICE_SECONDS));
-    double seconds = rig.options().seconds() / slices;
-    double leadSeconds = Math.min(LEAD_SECONDS, rig.options().warmUpSeconds());
     contenders.forEach(
         (contender, system) ->
             runNamed(system, () -> turns.give(contender, () -> contender.warmUp(load))));
-    for (int slice = 1; slice <= slices; slice++) {
-      int number = (run - 1) * slices + slice;
+    // Equal orders give the systems equal books, and make their snapshots coincide.
+    long most = contenders.keySet().stream().mapToLong(Contender::sent).max().orElse(0);
+    if (most > 0) {
+      contenders.forEach(
+          (contender, system) ->
+              runNamed(system, () -> turns.give(contender, () -> contender.sendUpTo(load, most))));
+    }
+    BiConsumer<Contender, Runnable> give = slices.isShort() ? turns::giveBriefly : turns::give;
+    for (int slice = 1 - slices.unmeasured(); slice <= slices.count(); slice++) {
+      int number = (run - 1) * slices.count() + slice;
+      Consumer<RunResult> sink =
+          slice < 1 ? unmeasured -> {} : slices.isShort() ? findings::addQuietly : findings::add;
       for (Contender contender : contenders.keySet()) {
         Runnable measure =
-            () -> findings.add(contender.measure(load, number, leadSeconds, seconds));
-        findings.undisturbed(contenders.get(contender), () -> turns.give(contender, measure));
+            () ->
+                sink.accept(
+                    contender.measure(load, number, slices.leadSeconds(), slices.seconds()));
+        findings.undisturbed(contenders.get(contender), () -> give.accept(contender, measure));
       }
+    }
+    if (slices.isShort()) {
+      findings.noteLatestPairs(run, slices.count());
     }
   }
 }

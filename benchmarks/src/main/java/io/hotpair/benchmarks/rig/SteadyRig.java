@@ -18,6 +18,14 @@ public interface SteadyRig extends Rig {
     /** Prepares for a load. The loads are numbered from 0, and are used in that order. */
     void warmUp(int load);
 
+    /** Returns the number of operations so far, if {@link #sendUpTo} is supported. */
+    default long sent() {
+      return 0;
+    }
+
+    /** Continues a load until {@link #sent} has reached the given number. */
+    default void sendUpTo(int load, long count) {}
+
     /** Measures a load for {@code seconds}, after running it for {@code leadSeconds}. */
     RunResult measure(int load, int run, double leadSeconds, double seconds);
 

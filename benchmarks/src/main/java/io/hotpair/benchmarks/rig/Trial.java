@@ -108,17 +108,22 @@ final class Trial implements LoadObserver, AutoCloseable {
 
   /** Runs a load, and passes each latency to the given observer. */
   LoadResult load(LoadPlan plan, LoadObserver latencies) {
+    return load(plan, latencies, idle);
+  }
+
+  private LoadResult load(LoadPlan plan, LoadObserver latencies, IdleStrategy strategy) {
     observer = latencies;
     latestPlan = plan;
     series = new LatencySeries(plan.intendedNs(plan.count()));
-    LoadResult result = loop.run(plan, idle);
+    LoadResult result = loop.run(plan, strategy);
     offered += result.offered();
     return result;
   }
 
   /**
    * Sends load until the JIT compilers of all processes are quiet, but for no longer than the
-   * options allow. Returns the seconds that it took.
+   * options allow. The load has rests while the compilers are busy. Returns the seconds that it
+   * took.
    */
   double warmUp(long rate) {
     return loadUntilQuiet(rate, options.warmUpSeconds(), JitActivity.ofClientAnd(this));
@@ -127,7 +132,11 @@ final class Trial implements LoadObserver, AutoCloseable {
   double loadUntilQuiet(long rate, double maxSeconds, JitActivity jit) {
     // A step needs at least one operation, however little time is left.
     DoubleConsumer step =
-        seconds -> load(LoadPlan.ofSeconds(rate, 0, Math.max(seconds, 1.0 / rate)));
+        seconds ->
+            load(
+                LoadPlan.ofSeconds(rate, 0, Math.max(seconds, 1.0 / rate)),
+                LoadObserver.NONE,
+                new Rests(idle, jit::wasBusy));
     return untilQuiet(maxSeconds, jit, step);
   }
 
@@ -208,6 +217,11 @@ final class Trial implements LoadObserver, AutoCloseable {
     return answered == offered;
   }
 
+  /** Returns the number of operations in all loads. */
+  long offered() {
+    return offered;
+  }
+
   /** Returns the number of answers in all loads. */
   long answered() {
     return answered;
@@ -220,15 +234,19 @@ final class Trial implements LoadObserver, AutoCloseable {
         : OptionalDouble.of((firstAnswerNs - launchNs) / NS_PER_MS);
   }
 
-  /** Runs a load, and measures run queue latency and machine stalls while it runs. */
+  /**
+   * Runs a load, and measures run queue latency, machine stalls and the compilers while it runs.
+   */
   Measurement measure(LoadPlan plan) {
+    JitActivity jit = JitActivity.ofClientAnd(this);
     StallDetector sleeper = new StallDetector(loop::isCounting, SystemNanoClock.INSTANCE);
     IdleStrategy sleep = new SleepingIdleStrategy(StallDetector.SLEEP_NS);
     try (RunQueueSampler runQueue = watch(system.processes(), loop::isCounting);
         AgentRunner sleeping = new AgentRunner(sleep, Throwable::printStackTrace, null, sleeper)) {
       AgentRunner.startOnThread(sleeping);
       LoadResult load = load(plan);
-      return new Measurement(load, series.rows(), runQueue.stop(), sleeper.stalledNs());
+      return new Measurement(
+          load, series.rows(), runQueue.stop(), sleeper.stalledNs(), jit.percentOfCore());
     }
   }
 

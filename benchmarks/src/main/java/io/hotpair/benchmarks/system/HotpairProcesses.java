@@ -2,6 +2,7 @@ package io.hotpair.benchmarks.system;
 
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.operator.MoveRequests;
+import io.hotpair.engine.lab.harness.ChildProcess;
 import io.hotpair.engine.lab.harness.EventLogs;
 import io.hotpair.engine.lab.harness.PairObserver;
 import io.hotpair.engine.lab.harness.ProcessFleet;
@@ -10,6 +11,7 @@ import io.hotpair.engine.lab.harness.load.LoadTarget;
 import io.hotpair.engine.lab.harness.network.LinkState;
 import io.hotpair.engine.process.eventlog.LoggedEvent;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -68,6 +70,11 @@ class HotpairProcesses extends RunningSystem {
   @Override
   public LoadTarget connect(LoadTarget.AnswerSink sink, Recipients recipients) {
     return connect(site, clients, sink, recipients);
+  }
+
+  @Override
+  public List<ChildProcess> watchdogs() {
+    return List.of(fleet.process(Site.WATCHDOG));
   }
 
   @Override

@@ -140,6 +140,11 @@ public class RunningSystem implements AutoCloseable {
     return fleet.all();
   }
 
+  /** Returns those of the {@link #processes} that only detect the nodes' failures. */
+  public List<ChildProcess> watchdogs() {
+    return List.of();
+  }
+
   /** Returns a node's latest process. */
   public ChildProcess node(int nodeId) {
     return fleet.process(Site.nameOf(nodeId));

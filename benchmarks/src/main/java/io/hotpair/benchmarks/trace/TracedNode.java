@@ -27,6 +27,7 @@ public final class TracedNode {
     Lifetime lifetime = new Lifetime(true);
     Stamps stamps = new Stamps();
     Throwable failure;
+    System.gc(); // later, its pause could cause a failover
     try (ProcessLog log = ProcessLog.open(settings, "node-" + settings.get(Setting.NODE_ID));
         Replica replica =
             Replica.launch(
@@ -35,7 +36,7 @@ public final class TracedNode {
                     .service(new StampingService(ServiceKind.of(settings).newService(), stamps))
                     .eventLog(log.events())
                     .failureHandler(lifetime::fail))) {
-      failure = lifetime.await();
+      failure = lifetime.awaitWithoutCollecting();
     }
     stamps.write(file(Path.of(settings.get(Setting.DIR))));
     if (failure != null) {

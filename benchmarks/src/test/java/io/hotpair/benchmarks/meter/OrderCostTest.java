@@ -1,6 +1,7 @@
 package io.hotpair.benchmarks.meter;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.benchmarks.system.Builds;
@@ -8,7 +9,11 @@ import io.hotpair.benchmarks.system.Scratch;
 import io.hotpair.benchmarks.system.TradingDay;
 import io.hotpair.engine.process.FreePorts;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,20 +27,43 @@ class OrderCostTest {
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @CsvSource({"ipc, 0, 14, 10, 28", "multicast, 8, 11, 10, 34"})
+  @CsvSource({"ipc, 0, 14, 10, 28", "multicast, 8, 11, 10, 33"})
   void shouldNeedNoMoreCallsThanBefore(
       String channel, int systemCalls, int clockReads, int checksums, int copies) {
     Map<Figure, Double> costs = medianCosts(channel);
 
     assertAll(
-        () -> assertBound(systemCalls, costs, Figure.SYSTEM_CALLS),
+        // Three sends, three reads and two polls. With fewer, the meter may have missed a new call.
+        () -> assertEquals(systemCalls, costs.get(Figure.SYSTEM_CALLS), "system calls"),
         () -> assertBound(clockReads, costs, Figure.CLOCK_READS),
         () -> assertBound(checksums, costs, Figure.CHECKSUMS),
         () -> assertBound(copies, costs, Figure.COPIES));
   }
 
+  /** Timers and fills add datagrams to some orders, which the lower quartile leaves out. */
+  @Test
+  void shouldSendNoMoreDatagramsForALoneOrderThanBefore() {
+    long[] counts =
+        metered(
+            "multicast",
+            meter -> LongStream.generate(meter::datagramsOfLoneOrder).limit(41).sorted().toArray());
+
+    assertEquals(6, counts[counts.length / 4], () -> Arrays.toString(counts));
+  }
+
   /** Timers add work to a few orders, which the median leaves out. */
   private Map<Figure, Double> medianCosts(String channel) {
+    return metered(
+        channel,
+        meter -> {
+          for (int i = 0; i < 4_500; i++) {
+            meter.trade(1);
+          }
+          return meter.read();
+        });
+  }
+
+  private <T> T metered(String channel, Function<Meter, T> work) {
     try (Scratch scratch = Scratch.create(directory, "meter");
         Meter meter =
             Meter.open(
@@ -47,10 +75,7 @@ class OrderCostTest {
                     FreePorts.findBase(),
                     Builds.encode(TradingDay.generate(1))))) {
       meter.stepClock();
-      for (int i = 0; i < 4_500; i++) {
-        meter.trade(1);
-      }
-      return meter.read();
+      return work.apply(meter);
     }
   }
 

@@ -79,7 +79,7 @@ class HostsReportTest {
   void shouldPrintARatioThatIsNotSignificant() {
     assertEquals(
         "2.59 times higher (not significant)",
-        new Ratio("", "", "a", "b", 2.59, 6, 1, 0, 2.59).verdict());
+        new Ratio("", "", "a", "b", 2.59, 6, 1, 0, 2.59, 0, 0).verdict());
     assertEquals("equal", Ratio.text(0.999));
   }
 

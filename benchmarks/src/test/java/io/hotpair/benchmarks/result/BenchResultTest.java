@@ -4,12 +4,16 @@ import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.benchmarks.report.Markdown;
+import io.hotpair.benchmarks.report.TerminalReport;
 import io.hotpair.engine.lab.harness.load.Latencies;
 import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,13 +74,45 @@ final class BenchResultTest {
   })
   void shouldSeeADifferenceOnlyIfThePairsAgree(int lower, int pairs, boolean isDifferent) {
     assertEquals(
-        isDifferent, new Ratio("load", "p50", "a", "b", 0.9, pairs, lower, 0, 0.9).pairsAgree());
+        isDifferent,
+        new Ratio("load", "p50", "a", "b", 0.9, pairs, lower, 0, 0.9, 0, 0).pairsAgree());
   }
 
   @Test
   void shouldNotCountEqualValuesAsHigher() {
-    assertFalse(new Ratio("load", "p50", "a", "b", 1.1, 20, 5, 7, 1.1).pairsAgree());
-    assertFalse(new Ratio("load", "p50", "a", "b", 1.1, 5, 0, 2, 1.1).pairsAgree());
+    assertFalse(new Ratio("load", "p50", "a", "b", 1.1, 20, 5, 7, 1.1, 0, 0).pairsAgree());
+    assertFalse(new Ratio("load", "p50", "a", "b", 1.1, 5, 0, 2, 1.1, 0, 0).pairsAgree());
+  }
+
+  /** The ranks are those of the binomial tables. */
+  @ParameterizedTest
+  @CsvSource({"5, 0, 0", "6, 1, 6", "10, 2, 9", "70, 27, 44", "100, 40, 61", "2000, 956, 1045"})
+  void shouldBoundTheMedianRatioByRanks(int pairs, double low, double high) {
+    List<RunResult> runs = new ArrayList<>();
+    for (int pair = 1; pair <= pairs; pair++) {
+      runs.add(run("hotpair", pair, 2.0 * (pairs + 1 - pair)));
+      runs.add(run("peer", pair, 2));
+    }
+
+    Ratio ratio = result(runs).ratios().get(0);
+
+    assertEquals(List.of(low, high), List.of(ratio.pairRatioLow(), ratio.pairRatioHigh()));
+    assertEquals(pairs > 5, ratio.interval().isPresent());
+  }
+
+  @Test
+  void shouldMarkOnlyTheSystemWhoseCompilersWereBusy() {
+    BenchResult result = result(List.of(compiling("hotpair", 31), compiling("peer", 5)));
+
+    String warning = "Not warm: the JIT compilers took 31% of a core for hotpair, 10,000/s.";
+    assertEquals(1, result.compilerWarnings().size());
+    assertTrue(TerminalReport.of(result).contains(warning));
+    assertTrue(Markdown.of(result).contains(warning));
+  }
+
+  private static RunResult compiling(String system, double percent) {
+    return new RunResult(
+        system, "10,000/s", 1, Map.of(RunResult.COMPILERS, percent), List.of(), List.of());
   }
 
   @Test

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SlicedRigTest {
   @TempDir private Path directory;
@@ -51,7 +53,7 @@ class SlicedRigTest {
     var results =
         new ResultCollector(
             new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8));
-    Rig rig = new SlicedRig(new FailingRig(latency(0.01), BarePart.QUEUE));
+    Rig rig = SlicedRig.ifWarm(new FailingRig(latency(0.01), BarePart.QUEUE));
 
     CommandException e =
         assertThrows(
@@ -59,6 +61,38 @@ class SlicedRigTest {
             () -> results.gather(rig, List.of(BarePart.RING, BarePart.QUEUE), 1));
 
     assertEquals("while measuring queue alone, an output is missing", e.getMessage());
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldGiveBothSystemsTheSameOperationsInSeventyShortPairs() {
+    var results =
+        new ResultCollector(
+            new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8));
+    LoadOptions options = latency(0.01).options();
+    Rig rig =
+        new SlicedRig(new ShortSliceRig(options, List.of(1_000L)), Slices.ofShort(options, 60));
+
+    results.gather(rig, List.of(BarePart.RING, BarePart.QUEUE), 1);
+
+    assertEquals(
+        IntStream.rangeClosed(1, 70)
+            .boxed()
+            .flatMap(n -> Stream.of("ring alone " + n + ": 90.0", "queue alone " + n + ": 90.0"))
+            .toList(),
+        results.results().stream()
+            .map(run -> run.system() + " " + run.run() + ": " + run.figures().get("answered"))
+            .toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {59, 201})
+  void shouldRefuseShortSlicesOfAnotherLength(int millis) {
+    Exception e =
+        assertThrows(
+            IllegalArgumentException.class, () -> Slices.ofShort(latency(1).options(), millis));
+
+    assertEquals("--slice-ms must be from 60 to 200", e.getMessage());
   }
 
   @Test
