@@ -13,7 +13,9 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
 /**
@@ -27,9 +29,9 @@ import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
  * share.
  *
  * <p>Any thread may log an event, and logging never waits for the disk. A daemon thread writes the
- * event about 20 ms later. It does not write at once, because the event may be a primary's failure,
- * and the failover then needs the CPU. If events arrive faster than they can be written, the log
- * drops some and records how many it dropped.
+ * event about 20 ms later. Logging does not wake that thread, because the event may be a primary's
+ * failure, and the failover then needs the CPU. If events arrive faster than they can be written,
+ * the log drops some and records how many it dropped.
  *
  * <p>When the file reaches 16 MiB, it replaces the {@link #rotatedFile}, and a new file begins.
  *
@@ -47,8 +49,12 @@ public final class EventLog implements AutoCloseable {
       new ManyToOneConcurrentArrayQueue<>(CAPACITY);
   private final AtomicLong dropped = new AtomicLong();
   private final StringBuilder text = new StringBuilder();
-  private final Activity activity = new Activity();
-  private final Notices notices = new Notices(activity::onWork);
+  private final Activity noticeActivity = new Activity();
+
+  /** The writer wakes the notices' thread, because whoever raises a notice may be in a failover. */
+  private final AtomicBoolean haveNoticesChanged = new AtomicBoolean();
+
+  private final Notices notices = new Notices(() -> haveNoticesChanged.set(true));
   private final Thread writer;
   private final Thread noticeThread;
   private volatile boolean isClosing;
@@ -117,7 +123,6 @@ public final class EventLog implements AutoCloseable {
     if (isClosing || !queue.offer(event)) {
       dropped.incrementAndGet();
     }
-    activity.onWork();
   }
 
   /** Returns this process's notices, which report current problems to operators. */
@@ -130,7 +135,6 @@ public final class EventLog implements AutoCloseable {
     // Bypasses event(), which drops events once the log is closing.
     queue.offer(
         new Event(System.nanoTime(), Instant.now(), isOver ? "noticeOver" : "notice", keyValues));
-    activity.onWork();
   }
 
   private void publishUntilClosed() {
@@ -144,7 +148,7 @@ public final class EventLog implements AutoCloseable {
       }
       Thread.interrupted(); // a flag that a listener left set would make this loop spin
       if (!isLast) {
-        activity.sleep(POLL_INTERVAL_NS);
+        noticeActivity.sleep(POLL_INTERVAL_NS);
       }
     } while (!isLast);
   }
@@ -160,8 +164,11 @@ public final class EventLog implements AutoCloseable {
         dropped.incrementAndGet(); // at least one; the heap may recover
         isLast &= queue.isEmpty();
       }
+      if (haveNoticesChanged.getAndSet(false)) {
+        noticeActivity.onWork();
+      }
       if (count == 0 && !isLast) {
-        activity.sleep(POLL_INTERVAL_NS);
+        LockSupport.parkNanos(this, POLL_INTERVAL_NS);
       }
     } while (!isLast);
   }
@@ -254,9 +261,10 @@ public final class EventLog implements AutoCloseable {
   @Override
   public void close() {
     isClosing = true;
-    activity.end();
+    noticeActivity.end();
     CallbackThreads.awaitEnd(noticeThread);
     isComplete = true;
+    LockSupport.unpark(writer);
     CallbackThreads.awaitEnd(writer);
     try {
       output.close();
