@@ -100,7 +100,11 @@ final class Reconfiguration {
     missed.restartWith(next);
   }
 
+  /** The register forgets them a heartbeat after the members, and waits for them until then. */
   private boolean areFormerMembersForgotten() {
+    if (!sim.watchdog().register().former().isEmpty()) {
+      return false;
+    }
     View view = sim.watchdog().view();
     return view.members().stream()
         .map(member -> sim.processOf(member).disk().kept())
