@@ -12,8 +12,8 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.hotpair.transport.sbe"
                    id="102"
-                   version="9"
-                   semanticVersion="9.0"
+                   version="10"
+                   semanticVersion="10.0"
                    byteOrder="littleEndian">
   <types>
     <composite name="messageHeader">
@@ -350,6 +350,12 @@
     <field name="sessionId" id="1" type="int64"/>
     <field name="clientSequence" id="2" type="int64"/>
     <field name="nodeId" id="3" type="int32" description="The node that was first to deliver the most recent answer."/>
+  </sbe:message>
+
+  <sbe:message name="StreamAnswered" id="8995" sinceVersion="10" description="Client to all nodes, from rules version 11: the sessions at one response address have received the answers up to a record.">
+    <field name="sessionId" id="1" type="int64" description="Any of those sessions."/>
+    <field name="sequence" id="2" type="int64" description="The highest record whose answer has arrived since the last such message."/>
+    <field name="nodeId" id="3" type="int32" description="The node that was first to deliver that answer."/>
   </sbe:message>
 
   <sbe:message name="Follow" id="6425" description="Subscriber to all nodes: periodically reports the subscriber's position in a stream.">

@@ -37,7 +37,8 @@ final class CompareCommand extends RateCommand {
     COST,
     BURST,
     IDLE,
-    REPLAY
+    REPLAY,
+    THREADS
   }
 
   /** The systems that Hotpair is compared with. */
@@ -77,7 +78,7 @@ final class CompareCommand extends RateCommand {
       names = "--slice-ms",
       paramLabel = "MS",
       description =
-          "Compare the latency of two systems in at least 70 pairs of slices of this length, from 60 to 200. This resolves a difference of 10%% in about five minutes. The defaults become --rate 10000 --runs 2 --seconds 12 --set hotpair.warm.up=failover.")
+          "Compare the latency of two systems in at least 70 pairs of slices of this length, from 60 to 200. This resolves a difference of 10%% in about five minutes. Raise --runs for a smaller one, because launches of one build differ too. The defaults become --rate 10000 --runs 2 --seconds 12 --set hotpair.warm.up=failover.")
   private Integer sliceMs;
 
   @Override
@@ -98,14 +99,19 @@ final class CompareCommand extends RateCommand {
       compareInShortSlices();
       return;
     }
+    if (measure == Measure.THREADS) {
+      load.avoidSpinning(other.settings == null ? Map.of() : other.settings);
+    }
     List<BenchSystem> systems = systems();
     int count = systems.size();
     switch (measure) {
       case LATENCY, COST ->
           measure(systems, SlicedRig.ifWarm(latencyRig(count, measure == Measure.COST)));
       case THROUGHPUT -> measure(systems, search.rig(load, count));
-      case SATURATION ->
-          measure(saturation.reached(systems), SlicedRig.ifWarm(saturation.rig(load, count)));
+      case SATURATION, THREADS ->
+          measure(
+              saturation.reached(systems),
+              SlicedRig.ifWarm(saturation.rig(load, count, measure == Measure.THREADS)));
       case FAILOVER -> measure(systems, failover.rig(load, count, rates.get(0)));
       case REPLAY -> measure(systems, new ReplayRig(load.options(count), rates.get(0)));
       case BURST -> measure(systems, burst.rig(load, count, rates.get(0)));
@@ -117,11 +123,16 @@ final class CompareCommand extends RateCommand {
     load.defaultTo(SLICED_RUNS, SLICED_SECONDS);
     load.skipDataPathWarmUp();
     List<BenchSystem> systems = systems();
-    if (measure != Measure.LATENCY || systems.size() != 2) {
-      throw new CommandException(
-          "--slice-ms compares the latency of exactly two systems. Omit --measure, and name one other system");
-    }
     List<Long> loads = isGiven("--rate") ? rates : rates.subList(0, 1);
+    if (measure != Measure.LATENCY) {
+      throw new IllegalArgumentException("--slice-ms measures only latency. Omit --measure");
+    }
+    if (systems.size() != 2) {
+      throw new IllegalArgumentException("--slice-ms compares two systems. Name only one other");
+    }
+    if (loads.stream().anyMatch(rate -> rate < 1)) {
+      throw new IllegalArgumentException("--slice-ms needs a --rate of at least 1");
+    }
     LoadOptions options = load.options(2 * loads.size());
     measure(
         systems,

@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** Options that the rigs share. */
@@ -137,8 +138,7 @@ final class LoadArguments {
       names = "--peer-idle",
       paramLabel = "STRATEGY",
       description =
-          "Aeron Cluster's idle strategy: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.",
-      defaultValue = "yield")
+          "Aeron Cluster's idle strategy: ${COMPLETION-CANDIDATES}. Default: yield, or nap with --measure threads.")
   private AeronClusterTuning.Idle peerIdle;
 
   @Option(
@@ -195,6 +195,26 @@ final class LoadArguments {
   /** Saves the nodes' own warm-up of the data path, unless {@code --set} asks for it. */
   void skipDataPathWarmUp() {
     overrides.putIfAbsent(Setting.WARM_UP.key(), "failover");
+  }
+
+  /**
+   * Lets all systems' idle threads sleep, so that a thread's CPU time is its work.
+   *
+   * @param against the settings of another Hotpair in the comparison
+   */
+  void avoidSpinning(Map<String, String> against) {
+    overrides.putIfAbsent(Setting.IDLE.key(), "wait");
+    peerIdle = Objects.requireNonNullElse(peerIdle, AeronClusterTuning.Idle.NAP);
+    Stream<String> strategies =
+        Stream.of(
+            overrides.get(Setting.IDLE.key()),
+            against.getOrDefault(Setting.IDLE.key(), "wait"),
+            peerIdle.toString());
+    if (Stream.concat(strategies, peerSetups.stream())
+        .anyMatch(text -> text.matches("(?i)(spin|yield|auto|default)(/.*)?"))) {
+      throw new IllegalArgumentException(
+          "--measure threads would count a spinning or yielding thread's wait as work. Use hotpair.idle=wait, and nap for Aeron Cluster");
+    }
   }
 
   int runs() {
@@ -261,7 +281,11 @@ final class LoadArguments {
     return switch (peer) {
       case AERON_CLUSTER -> {
         List<BenchSystem> systems = new ArrayList<>(List.of(hotpair(both)));
-        var tuning = new AeronClusterTuning(peerIdle, peerThreads, isFsyncing);
+        var tuning =
+            new AeronClusterTuning(
+                Objects.requireNonNullElse(peerIdle, AeronClusterTuning.Idle.YIELD),
+                peerThreads,
+                isFsyncing);
         systems.add(new AeronClusterSystem(size, peerTimeoutMs, tuning, both, cores, false));
         peerSetups.forEach(setup -> systems.add(peerVariant(setup, isFsyncing, both)));
         yield systems;

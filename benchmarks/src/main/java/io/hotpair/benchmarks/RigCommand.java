@@ -113,7 +113,7 @@ abstract class RigCommand implements Runnable {
 
     @Override
     public void run() {
-      measure(saturation.reached(List.of(load.hotpair())), saturation.rig(load, 1));
+      measure(saturation.reached(List.of(load.hotpair())), saturation.rig(load, 1, false));
     }
   }
 
@@ -215,7 +215,7 @@ abstract class RigCommand implements Runnable {
           List.of(
               GatewaySystem.of(cluster, users),
               new GatewaySystem(cluster.name() + " one user", cluster, 1, null)),
-          new TradersRig(load.options(2), rate));
+          new TradersRig(load.options(2, SaturationArguments.MAX_WARM_UP_S), rate));
     }
   }
 

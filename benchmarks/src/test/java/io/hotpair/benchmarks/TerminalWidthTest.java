@@ -40,7 +40,7 @@ class TerminalWidthTest {
       assertTrue(text.contains("| " + name(i)), name(i));
     }
     assertTrue(text.contains("2,000,000 (1,000,000 to 3,000,000)"), text);
-    assertTrue(text.contains("ring alone against queue alone, run by run"), text);
+    assertTrue(text.contains("ring alone against queue alone, pair by pair"), text);
   }
 
   @Test

@@ -88,6 +88,7 @@ final class SmallerCommands {
     LOADS.put("bench meter", "--runs 1 --seconds 0.1 --warm-up 0");
     LOADS.put("bench micro", " -f 0 -wi 0 -i 1 -r 1ms");
     LOADS.put("bench throughput", "--runs 1 --seconds 1 --warm-up 0 --start 1 --p99-us 0.001");
+    LOADS.put("bench saturation --polled", "--runs 1 --seconds 0.2 --warm-up 0 --polled 3");
     LOADS.put(
         "bench saturation",
         "--runs 1 --seconds 0.2 --warm-up 0 --sessions 1,2 --in-flight 16 --set hotpair.patience.floor.us=3000000");

@@ -269,6 +269,7 @@ class FrameRefusalTest {
           "OfferBatch",
           "KeepAlive",
           "Answered",
+          "StreamAnswered",
           "SessionName",
           "SessionClose",
           "Confirm",
@@ -415,6 +416,12 @@ class FrameRefusalTest {
     @Override
     public boolean onKeepAlive(long sessionId) {
       hear(sessionId);
+      return true;
+    }
+
+    @Override
+    public boolean onStreamAnswered(long sessionId, long sequence, int nodeId) {
+      hear(sessionId, sequence, nodeId);
       return true;
     }
 

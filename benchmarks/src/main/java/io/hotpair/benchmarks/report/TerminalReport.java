@@ -63,7 +63,7 @@ public final class TerminalReport {
       String systems = ratio.system() + " against " + ratio.other();
       table.put(row, systems, Ratio.text(ratio.ratio()));
       if (ratio.pairs() > 1) {
-        table.put(row, systems + ", run by run", Markdown.pairs(ratio));
+        table.put(row, systems + ", pair by pair", Markdown.pairs(ratio));
       }
       ratio
           .interval()

@@ -67,7 +67,7 @@ public record BenchResult(
             it ->
                 String.format(
                     Locale.ROOT,
-                    "Not warm: the JIT compilers took %.0f%% of a core for %s, %s. The result includes their effect.",
+                    "Not warm: the JIT compilers took %.0f%% of a core for %s, %s. The result includes their effect. Raise --warm-up or --seconds.",
                     it.median(),
                     it.system(),
                     it.label()))

@@ -5,6 +5,7 @@ import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.GatewaySystem;
 import io.hotpair.benchmarks.system.RunningSystem;
 import io.hotpair.benchmarks.system.Scratch;
+import io.hotpair.engine.lab.harness.load.LoadTarget;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +20,11 @@ import org.agrona.concurrent.SystemNanoClock;
  *
  * @param sessions the numbers of sessions to measure, in ascending order
  * @param inFlight the number of unanswered operations, which the sessions share equally
+ * @param polled how many sessions on a polled driver replace the only session, or 0
+ * @param timesThreads whether to report the busiest threads, none of which may spin
  */
-public record SaturationRig(LoadOptions options, List<Integer> sessions, int inFlight)
+public record SaturationRig(
+    LoadOptions options, List<Integer> sessions, int inFlight, int polled, boolean timesThreads)
     implements SteadyRig {
   private static final int MAX_SESSIONS = 64;
   private static final long WARM_TIMEOUT_S = 300;
@@ -32,6 +36,8 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
 
   /** A sample of the compilers covers a second of load. */
   private static final int STEPS_PER_SAMPLE = 4;
+
+  private static final double FILL_STEP_S = 1;
 
   public SaturationRig {
     sessions = sessions.stream().distinct().sorted().toList();
@@ -46,6 +52,10 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
       throw new IllegalArgumentException(
           "for the saturated rate, use --sessions instead of --clients");
     }
+  }
+
+  public SaturationRig(LoadOptions options, List<Integer> sessions, int inFlight) {
+    this(options, sessions, inFlight, 0, false);
   }
 
   @Override
@@ -76,18 +86,27 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
     private final ClosedLoop loop = new ClosedLoop(options.operations());
     private final Optional<OutputCheck> outputs =
         options.headline().map(day -> new OutputCheck(day, SystemNanoClock.INSTANCE));
+    private final Optional<CacheFill> fill;
     private int connected = 1;
+    private ThreadTimes threadsAtLastOutput = new ThreadTimes(Map.of());
     private Optional<ResourceUse> atLastOutput = Optional.empty();
 
     Saturated(BenchSystem kind, Scratch scratch, RunningSystem system) {
       this.kind = kind;
       this.scratch = scratch;
       this.system = system;
-      loop.connect(
-          sink ->
-              outputs.isPresent()
-                  ? system.connect(sink, outputs.get().recipients())
-                  : system.connect(sink));
+      int many = kind instanceof GatewaySystem gateway ? gateway.users() : polled;
+      fill = many > 0 ? Optional.of(CacheFill.of(system, many)) : Optional.empty();
+      loop.connect(this::connect);
+    }
+
+    private LoadTarget connect(LoadTarget.AnswerSink sink) {
+      if (polled > 0) {
+        return system.connectPolled(polled, sink);
+      }
+      return outputs.isPresent()
+          ? system.connect(sink, outputs.get().recipients())
+          : system.connect(sink);
     }
 
     @Override
@@ -105,6 +124,10 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
       for (; connected < sessions.get(load); connected++) {
         loop.connect(system::connect);
       }
+      fill.ifPresent(
+          it ->
+              it.run(
+                  loop::offered, () -> loop.run(inFlight, FILL_STEP_S), options.warmUpSeconds()));
       long endNs =
           System.nanoTime() + (long) (options.warmUpSeconds() * TimeUnit.SECONDS.toNanos(1));
       JitActivity jit = JitActivity.ofClientAnd(system, loop::poll);
@@ -123,6 +146,7 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
       }
       long disruptions = system.awaitRedundancy(loop::poll);
       Optional<ResourceUse> before = resources();
+      ThreadTimes threads = threads();
       SnapshotActivity snapshots = new SnapshotActivity(system, loop::poll);
       JitActivity jit = JitActivity.ofClientAnd(system, loop::poll);
       long offeredBefore = loop.offered();
@@ -132,6 +156,10 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
       long count = Math.max(1, loop.offered() - offeredBefore);
       Map<String, Double> figures = new LinkedHashMap<>();
       figures.put("answers/s", count * (double) TimeUnit.SECONDS.toNanos(1) / tookNs);
+      if (timesThreads) {
+        figures.putAll(threadsAtLastOutput.since(threads, count));
+      }
+      fill.ifPresent(it -> figures.putAll(it.figures(offeredBefore)));
       figures.put("outputs/op", (received() - receivedBefore) / (double) count);
       before.ifPresent(start -> figures.putAll(atLastOutput.orElseThrow().costSince(start, count)));
       figures.put(RunResult.COMPILERS, jit.percentOfCore());
@@ -148,6 +176,9 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
       if (kind instanceof GatewaySystem gateway) {
         return gateway.users() == 1 ? "1 trader" : gateway.users() + " traders";
       }
+      if (polled > 0) {
+        return polled == 1 ? "1 polled session" : polled + " polled sessions";
+      }
       return connected == 1 ? "1 session" : connected + " sessions";
     }
 
@@ -163,6 +194,7 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
           lastNs = System.nanoTime();
           isRead = false;
         } else if (!isRead && System.nanoTime() - lastNs > BRIEFLY_QUIET_NS) {
+          threadsAtLastOutput = threads();
           atLastOutput = resources(); // threads that spin must not be charged for the wait
           isRead = true;
         } else {
@@ -174,6 +206,10 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
 
     private long received() {
       return outputs.map(OutputCheck::received).orElse(0L);
+    }
+
+    private ThreadTimes threads() {
+      return ThreadTimes.read(timesThreads ? system.processes() : List.of());
     }
 
     private Optional<ResourceUse> resources() {

@@ -2,6 +2,7 @@ package io.hotpair.benchmarks.rig;
 
 import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.system.BenchSystem;
+import io.hotpair.benchmarks.system.GatewaySystem;
 import io.hotpair.benchmarks.system.RunningSystem;
 import io.hotpair.engine.lab.harness.ChildProcess;
 import io.hotpair.engine.lab.harness.load.LoadPlan;
@@ -9,6 +10,8 @@ import io.hotpair.engine.lab.harness.load.LoadResult;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Future;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingIdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
@@ -18,6 +21,13 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 public record TradersRig(LoadOptions options, long rate) implements Rig {
   private static final long BEFORE_KILL_MS = 500;
   private static final double KILL_LOAD_S = 2;
+  private static final int ROOMY_PROCESSORS = 8;
+  private static final long CLIENT_SLEEP_NS = 20_000;
+
+  /** The caches are filled in bursts of 4,000 operations, each of which waits for its answers. */
+  private static final long FILL_RATE = 1_000_000;
+
+  private static final double FILL_STEP_S = 0.004;
   private static final double NS_PER_US = 1e3;
   private static final double MIB = 1 << 20;
 
@@ -29,11 +39,17 @@ public record TradersRig(LoadOptions options, long rate) implements Rig {
 
   @Override
   public void run(BenchSystem system, int run, ResultCollector findings) {
-    try (Trial trial = new Trial(system, options, YieldingIdleStrategy.INSTANCE)) {
+    try (Trial trial = new Trial(system, options, clientIdle())) {
+      CacheFill fill = CacheFill.of(trial.system(), ((GatewaySystem) system).users());
+      LoadPlan burst = LoadPlan.ofSeconds(FILL_RATE, 0, FILL_STEP_S);
+      fill.run(trial::offered, () -> trial.load(burst), options.warmUpSeconds());
       double warmUpSeconds = trial.warmUp(rate);
+      trial.idleUntil("a fully redundant cluster", trial.system()::isFullyRedundant);
+      long sent = trial.offered();
       Measurement measured = trial.measure(options.measured(rate));
       Map<String, Double> figures = measured.figures();
       figures.put("warm-up s", warmUpSeconds);
+      figures.putAll(fill.figures(sent));
       figures.put("node's shared memory MiB", trial.sharedMemoryOf(trial.system().leader()) / MIB);
       figures.put(
           "false suspicions",
@@ -43,6 +59,13 @@ public record TradersRig(LoadOptions options, long rate) implements Rig {
       findings.add(
           new RunResult(system.name(), label, run, figures, measured.curve(), measured.series()));
     }
+  }
+
+  /** On shared cores, a client that yields would keep the gateway and the nodes waiting. */
+  private static IdleStrategy clientIdle() {
+    return Runtime.getRuntime().availableProcessors() >= ROOMY_PROCESSORS
+        ? YieldingIdleStrategy.INSTANCE
+        : new SleepingIdleStrategy(CLIENT_SLEEP_NS);
   }
 
   private void killPrimary(Trial trial, Map<String, Double> figures) {

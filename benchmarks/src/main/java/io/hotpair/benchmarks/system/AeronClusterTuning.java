@@ -5,6 +5,7 @@ import io.aeron.driver.ThreadingMode;
 import io.hotpair.engine.internal.host.IdleMode;
 import io.hotpair.transport.channel.DriverSettings;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
@@ -21,6 +22,8 @@ public record AeronClusterTuning(Idle idle, Threads threads, boolean isFsyncing)
     BACKOFF,
     /** Parks for the shortest time that the kernel allows. */
     SLEEP,
+    /** Parks for a millisecond, so that a thread's CPU time under load is its work. */
+    NAP,
     /** Aeron's default, which spins, yields, and then parks for up to a millisecond. */
     DEFAULT;
 
@@ -30,6 +33,7 @@ public record AeronClusterTuning(Idle idle, Threads threads, boolean isFsyncing)
         case YIELD -> IdleMode.YIELD.newStrategy();
         case BACKOFF -> IdleMode.BACKOFF.newStrategy();
         case SLEEP -> new SleepingIdleStrategy();
+        case NAP -> new SleepingIdleStrategy(TimeUnit.MILLISECONDS.toNanos(1));
         case DEFAULT -> new BackoffIdleStrategy();
       };
     }

@@ -10,6 +10,8 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -48,19 +50,29 @@ final class BuildLoader extends URLClassLoader {
   /** Returns the clients of the build with these jars. */
   static Clients clientsOf(List<Path> jars) {
     BuildLoader loader = new BuildLoader(jars);
-    return (settings, sink, recipients) -> {
-      try {
-        Class<?> clients = loader.loadClass(HotpairClients.class.getName());
-        return clients
-            .asSubclass(Clients.class)
-            .getConstructor()
-            .newInstance()
-            .connect(settings, sink, recipients);
-      } catch (ReflectiveOperationException | LinkageError e) { // classes link at their first use
-        throw new CommandException(
-            "the other build's client cannot run here: " + e + ". Name a newer build", e);
+    return new Clients() {
+      @Override
+      public LoadTarget connect(
+          Map<String, String> settings, LoadTarget.AnswerSink sink, Recipients recipients) {
+        return loader.connect(clients -> clients.connect(settings, sink, recipients));
+      }
+
+      @Override
+      public LoadTarget connectPolled(
+          Map<String, String> settings, int count, LoadTarget.AnswerSink sink) {
+        return loader.connect(clients -> clients.connectPolled(settings, count, sink));
       }
     };
+  }
+
+  private LoadTarget connect(Function<Clients, LoadTarget> connector) {
+    try {
+      Class<?> clients = loadClass(HotpairClients.class.getName());
+      return connector.apply(clients.asSubclass(Clients.class).getConstructor().newInstance());
+    } catch (ReflectiveOperationException | LinkageError e) { // classes link at their first use
+      throw new CommandException(
+          "the other build's client cannot run here: " + e + ". Name a newer build", e);
+    }
   }
 
   @Override

@@ -23,6 +23,11 @@ public final class ChildJava {
           "-XX:GuaranteedSafepointInterval=0",
           "-XX:TieredStopAtLevel=4");
 
+  private static final List<String> ONLY_OF_NODES =
+      List.of("-Xmn", "-XX:PerMethodTrapLimit=", "-XX:TypeProfileLevel=", "-XX:FreqInlineSize=");
+
+  private static final String OF_GATEWAY = "-XX:AutoBoxCacheMax=8192";
+
   private ChildJava() {}
 
   /** Returns the command line for a process in the host's network namespace. */
@@ -48,6 +53,13 @@ public final class ChildJava {
     List<String> command = new ArrayList<>(prefix);
     command.addAll(JavaCommand.of(options, mainClass, arguments));
     return command;
+  }
+
+  /** Gives a command the options with which the {@code hotpair} script starts a gateway. */
+  static List<String> asGateway(List<String> command) {
+    List<String> changed = new ArrayList<>(withOptions(command, List.of(OF_GATEWAY)));
+    changed.removeIf(option -> ONLY_OF_NODES.stream().anyMatch(option::startsWith));
+    return changed;
   }
 
   /** Adds JVM options after the existing options, so that the new values take precedence. */

@@ -13,4 +13,7 @@ public interface Clients {
    */
   LoadTarget connect(
       Map<String, String> settings, LoadTarget.AnswerSink sink, Recipients recipients);
+
+  /** Like {@link #connect}, for many sessions on a polled driver that share one load. */
+  LoadTarget connectPolled(Map<String, String> settings, int count, LoadTarget.AnswerSink sink);
 }

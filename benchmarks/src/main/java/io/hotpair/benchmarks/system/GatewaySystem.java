@@ -25,7 +25,7 @@ public record GatewaySystem(String name, HotpairSystem cluster, int users, Other
   private static final Pattern PORT = Pattern.compile("listens on [0-9.]+:([0-9]+)");
   private static final int MAX_CLIENTS = 256;
 
-  /** As the manual advises for many users. The heap would otherwise grow by full collections. */
+  /** As the manual advises for many users. A heap would otherwise grow by full collections. */
   private static final String HEAP = "-Xms1g";
 
   public GatewaySystem(HotpairSystem cluster) {
@@ -53,19 +53,21 @@ public record GatewaySystem(String name, HotpairSystem cluster, int users, Other
         new LinkedHashMap<>(build == null ? cluster.settings() : build.settings());
     if (users > 0) {
       shown.put("users", Integer.toString(users));
-      shown.merge("jvm", HEAP + " for the nodes and the gateway", (jvm, heap) -> jvm + ", " + heap);
+      shown.put("gateway's jvm", "the options of its launcher, and " + HEAP);
+      shown.computeIfPresent("jvm", (key, jvm) -> jvm + ", and " + HEAP);
     }
     return shown;
   }
 
   private List<String> command(Site site, String name, boolean isFirst) {
-    List<String> command =
-        name.equals(GATEWAY) ? gatewayCommand(site) : site.command(name, isFirst);
-    boolean hasHeap = users > 0 && !name.equals(Site.WATCHDOG);
+    boolean isGateway = name.equals(GATEWAY);
+    List<String> command = isGateway ? gatewayCommand(site) : site.command(name, isFirst);
+    boolean isLarge = users > 0 && !name.equals(Site.WATCHDOG);
     if (build != null) {
-      return build.command(command, hasHeap ? HEAP : "");
+      return build.command(command, isLarge ? HEAP : "");
     }
-    return hasHeap ? ChildJava.withOptions(command, List.of(HEAP)) : command;
+    return ChildJava.withOptions(
+        isGateway ? ChildJava.asGateway(command) : command, isLarge ? List.of(HEAP) : List.of());
   }
 
   @Override

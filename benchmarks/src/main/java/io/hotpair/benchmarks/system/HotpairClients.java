@@ -17,11 +17,22 @@ public final class HotpairClients implements Clients {
   @Override
   public LoadTarget connect(
       Map<String, String> given, LoadTarget.AnswerSink sink, Recipients recipients) {
+    Settings settings = settingsOf(given);
+    return recipients == null ? connect(settings, sink) : connect(settings, sink, recipients);
+  }
+
+  @Override
+  public LoadTarget connectPolled(
+      Map<String, String> given, int count, LoadTarget.AnswerSink sink) {
+    return new PolledSessions(onOneThread(settingsOf(given)), count, sink);
+  }
+
+  private static Settings settingsOf(Map<String, String> given) {
     Settings settings = Settings.defaults();
     for (Map.Entry<String, String> entry : given.entrySet()) {
       settings = settings.withWritten(entry.getKey(), entry.getValue());
     }
-    return recipients == null ? connect(settings, sink) : connect(settings, sink, recipients);
+    return settings;
   }
 
   /** Returns settings in the form that {@link Clients} takes. */

@@ -73,6 +73,12 @@ class HotpairProcesses extends RunningSystem {
   }
 
   @Override
+  public LoadTarget connectPolled(int count, LoadTarget.AnswerSink sink) {
+    site.testbed().enterClient();
+    return clients.connectPolled(HotpairClients.given(site.clientSettings()), count, sink);
+  }
+
+  @Override
   public List<ChildProcess> watchdogs() {
     return List.of(fleet.process(Site.WATCHDOG));
   }

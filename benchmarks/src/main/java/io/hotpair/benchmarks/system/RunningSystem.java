@@ -63,6 +63,11 @@ public class RunningSystem implements AutoCloseable {
     throw new UnsupportedOperationException("it does not deliver outputs");
   }
 
+  /** Connects sessions that share a polled driver and one load, and waits for them. */
+  public LoadTarget connectPolled(int count, LoadTarget.AnswerSink sink) {
+    throw new CommandException("only Hotpair has polled sessions. Omit --peer");
+  }
+
   /** Returns whether subscribers still receive every output if the leader fails. */
   public boolean keepsOutputsOnFailover() {
     return false;

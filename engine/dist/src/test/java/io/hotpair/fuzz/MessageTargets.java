@@ -559,6 +559,11 @@ public final class MessageTargets {
     }
 
     @Override
+    public boolean onStreamAnswered(long sessionId, long sequence, int nodeId) {
+      return take();
+    }
+
+    @Override
     public boolean onAnswered(long sessionId, long clientSequence, int nodeId) {
       return take();
     }

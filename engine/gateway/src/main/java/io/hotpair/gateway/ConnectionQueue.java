@@ -86,6 +86,11 @@ final class ConnectionQueue {
     return entries.keySet();
   }
 
+  /** Returns whether a connection must be polled although nothing wakes it. */
+  boolean isAnyDue() {
+    return !due.isEmpty();
+  }
+
   void wake(Connection connection) {
     Objects.requireNonNull(entries.get(connection)).wake();
   }

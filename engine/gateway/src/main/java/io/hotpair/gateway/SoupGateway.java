@@ -53,6 +53,9 @@ public final class SoupGateway implements AutoCloseable {
   private final Readiness readiness;
   private GatewayConfig config;
 
+  /** Whether a wait has just reported the ready sockets. */
+  private boolean hasSelected;
+
   SoupGateway(Settings settings, Supplier<Settings> newest, NanoClock clock, Consumer<String> log)
       throws IOException {
     this.settings = settings;
@@ -164,7 +167,10 @@ public final class SoupGateway implements AutoCloseable {
    */
   public int poll() throws IOException {
     int work = driver.poll();
-    selector.selectNow(key -> ((ConnectionQueue.Entry) key.attachment()).onSelected());
+    if (!hasSelected) {
+      selector.selectNow(SoupGateway::onSelected);
+    }
+    hasSelected = false;
     long nowNs = clock.nanoTime();
     readiness.poll(nowNs);
     GatewayConfig newest = reloader.poll();
@@ -182,6 +188,27 @@ public final class SoupGateway implements AutoCloseable {
           .complete(counts.status(connections.all(), config.users(), acceptor.dropped()));
     }
     return work;
+  }
+
+  /**
+   * Blocks until a client or a node sends something, for at most a millisecond. Call this after a
+   * {@link #poll} that has returned 0. On shared cores, this is faster than an idle strategy.
+   *
+   * @return false if the gateway cannot block now, so that the caller must idle by itself.
+   * @throws IOException if the selector has failed.
+   */
+  public boolean awaitWork() throws IOException {
+    hasSelected = !connections.isAnyDue() && driver.endWaitsOf(selector);
+    if (hasSelected) {
+      selector.select(SoupGateway::onSelected, 1);
+    }
+    return hasSelected;
+  }
+
+  private static void onSelected(SelectionKey key) {
+    if (key.attachment() instanceof ConnectionQueue.Entry entry) { // not the driver's sockets
+      entry.onSelected();
+    }
   }
 
   private void onClosed(Connection connection) {

@@ -25,6 +25,7 @@ final class RunningGateway implements AutoCloseable {
 
   private final Queue<String> log = new ConcurrentLinkedQueue<>();
   private final AtomicLong aheadNs = new AtomicLong();
+  private final AtomicLong waits = new AtomicLong();
   private final List<NassauClient> clients = new ArrayList<>();
   private final SoupGateway gateway;
   private final Thread thread = new Thread(this::run, "gateway");
@@ -57,7 +58,12 @@ final class RunningGateway implements AutoCloseable {
   private int poll() throws IOException {
     turn.lock();
     try {
-      return gateway.poll();
+      int work = gateway.poll();
+      if (work == 0 && gateway.awaitWork()) {
+        waits.incrementAndGet();
+        return 1;
+      }
+      return work;
     } finally {
       turn.unlock();
     }
@@ -71,6 +77,11 @@ final class RunningGateway implements AutoCloseable {
     } finally {
       turn.unlock();
     }
+  }
+
+  /** Returns how often the thread has blocked in its selector. */
+  long waits() {
+    return waits.get();
   }
 
   String whyNotReady() {

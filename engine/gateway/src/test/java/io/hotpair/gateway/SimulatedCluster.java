@@ -8,6 +8,7 @@ import io.hotpair.engine.kernel.client.SendLimit;
 import io.hotpair.engine.kernel.client.SessionListener;
 import io.hotpair.engine.kernel.client.SessionOptions;
 import io.hotpair.engine.kernel.client.SessionPort;
+import io.hotpair.engine.kernel.client.StreamAcks;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.BytesOperation;
@@ -166,6 +167,7 @@ final class SimulatedCluster implements AnswerOutput {
         case "offer" -> true;
         case "answeringCluster", "position", "reach" -> 1L;
         case "sendLimit" -> new SendLimit();
+        case "streamAcks" -> new StreamAcks();
         case "answeringSource" -> "node";
         default -> null;
       };

@@ -1,5 +1,6 @@
 package io.hotpair.journal.record;
 
+import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
 
@@ -15,6 +16,13 @@ public final class Checksum {
   public int of(byte[] bytes, int offset, int length) {
     crc.reset();
     crc.update(bytes, offset, length);
+    return (int) crc.getValue();
+  }
+
+  /** Consumes the buffer's remaining bytes. */
+  public int of(ByteBuffer bytes) {
+    crc.reset();
+    crc.update(bytes);
     return (int) crc.getValue();
   }
 

@@ -11,6 +11,7 @@ import io.hotpair.transport.socket.ReadySockets;
 import io.hotpair.transport.socket.SocketIdleStrategy;
 import io.hotpair.transport.socket.Speakers;
 import java.nio.channels.SelectableChannel;
+import java.nio.channels.Selector;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -338,6 +339,13 @@ public final class MediaDriverLauncher implements AutoCloseable {
   public void endWaitsOn(SelectableChannel channel, Runnable onReadable) {
     if (sockets != null) {
       sockets.watch(channel, onReadable);
+    }
+  }
+
+  /** See {@link ReadySockets#endWaitsOf}. Returns false if the driver has its own threads. */
+  public boolean endWaitsOf(Selector selector) {
+    synchronized (lock) {
+      return sockets != null && sockets.endWaitsOf(selector);
     }
   }
 

@@ -1,7 +1,7 @@
 package io.hotpair.transport.frame;
 
 /**
- * The size of each message in versions 5 to 8 of the wire protocol. The generated decoders know
+ * The size of each message in versions 5 to 9 of the wire protocol. The generated decoders know
  * only the current sizes, and they read every field of a frame's version without looking at the
  * frame's block length. These values are released and never change.
  */
@@ -41,10 +41,12 @@ enum ReleasedLayout {
   CONFIRM(8481, 8, 40, 0),
   POSITION_QUERY(8738, 8, 33, 2),
   RELAYED(10280, 8, 8, 0, 1),
-  RELAY_REQUEST(10537, 13, 13, 0, 0);
+  RELAY_REQUEST(10537, 13, 13, 0, 0),
+  FORCED(10794, 9, 12, 0),
+  SITE_REPORT(11051, 9, 36, 0);
 
   static final int OLDEST = 5;
-  static final int NEWEST = 8;
+  static final int NEWEST = 9;
 
   /** The newest version that a build of the oldest version accepts. */
   static final int COMPATIBLE = OLDEST + 1;
@@ -53,7 +55,7 @@ enum ReleasedLayout {
   private static final int TEMPLATE_STEP = 257;
 
   private static final ReleasedLayout[] BY_STEP =
-      new ReleasedLayout[RELAY_REQUEST.templateId / TEMPLATE_STEP + 1];
+      new ReleasedLayout[SITE_REPORT.templateId / TEMPLATE_STEP + 1];
 
   static {
     for (ReleasedLayout layout : values()) {

@@ -1,9 +1,7 @@
 package io.hotpair.transport.message;
 
 import io.hotpair.transport.frame.FrameCheck;
-import io.hotpair.transport.frame.FrameSink;
 import io.hotpair.transport.frame.SendResult;
-import io.hotpair.transport.sbe.AnswerBatchEncoder;
 import io.hotpair.transport.sbe.AnswerEncoder;
 import io.hotpair.transport.sbe.AnswerStatus;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
@@ -23,31 +21,25 @@ public final class AnswerWriter implements AnswerSender {
           + AnswerEncoder.BLOCK_LENGTH
           + AnswerEncoder.payloadHeaderLength();
 
-  private static final int MAX_DISTANCE = 0xFFFF;
-
-  private final int nodeId;
-  private final FrameSink sink;
   private final UnsafeBuffer prefix = new UnsafeBuffer(new byte[PREFIX_LENGTH]);
   private final MessageHeaderEncoder header = new MessageHeaderEncoder();
   private final AnswerEncoder answer = new AnswerEncoder();
-  private final AnswerBatchEncoder answerBatch = new AnswerBatchEncoder();
   private final Recipients recipients;
-  private final BatchFrame batch;
+  private AnswerBatcher stream;
   private Recipients.@Nullable Recipient recipient;
-  private long firstSequence;
 
-  /**
-   * Creates a writer.
-   *
-   * @param nodeId the node that sends the answers.
-   * @param sink the client's answer stream. Closing the writer closes the sink.
-   */
-  public AnswerWriter(int nodeId, FrameSink sink, Recipients recipients) {
-    this.nodeId = nodeId;
-    this.sink = sink;
+  /** Until it has added an answer, a writer leaves the batch alone, so any thread may use it. */
+  private boolean isInBatch;
+
+  /** Creates a writer on a stream that it may share with others. */
+  public AnswerWriter(AnswerBatcher stream, Recipients recipients) {
+    this.stream = stream;
     this.recipients = recipients;
-    batch = new BatchFrame(sink, AnswerBatchEncoder.BLOCK_LENGTH, BatchFrame.ANSWER_HEADER_LENGTH);
-    answerBatch.wrapAndApplyHeader(batch.buffer(), 0, header).nodeId(nodeId);
+  }
+
+  /** Continues on another stream. Call this only after a successful {@link #flush}. */
+  public void moveTo(AnswerBatcher other) {
+    stream = other;
   }
 
   @Override
@@ -68,9 +60,10 @@ public final class AnswerWriter implements AnswerSender {
         && length <= BatchFrame.MAX_PAYLOAD_LENGTH
         && batches != Recipients.Batches.NONE) {
       if (batches == Recipients.Batches.LONG) {
-        batch.fillDatagrams();
+        stream.fillDatagrams();
       }
-      return addToBatch(sessionId, clientSequence, sequence, payload, offset, length);
+      isInBatch = true;
+      return stream.add(sessionId, clientSequence, sequence, payload, offset, length);
     }
     SendResult result = flush();
     if (result != SendResult.SENT) {
@@ -78,14 +71,14 @@ public final class AnswerWriter implements AnswerSender {
     }
     answer
         .wrapAndApplyHeader(prefix, 0, header)
-        .nodeId(nodeId)
+        .nodeId(stream.nodeId)
         .status(status)
         .sessionId(sessionId)
         .clientSequence(clientSequence)
         .sequence(sequence);
     FrameCheck.markCompatible(prefix);
     FrameCheck.putDataLength(prefix, PREFIX_LENGTH, length);
-    return sink.offer(prefix, PREFIX_LENGTH, payload, offset, length);
+    return stream.sink.offer(prefix, PREFIX_LENGTH, payload, offset, length);
   }
 
   private Recipients.Recipient recipient(long id) {
@@ -105,35 +98,15 @@ public final class AnswerWriter implements AnswerSender {
     }
   }
 
-  private SendResult addToBatch(
-      long sessionId,
-      long clientSequence,
-      long sequence,
-      DirectBuffer payload,
-      int offset,
-      int length) {
-    if (!batch.isContinuedBy(sessionId, clientSequence, length)
-        || sequence - firstSequence > MAX_DISTANCE) {
-      SendResult result = flush();
-      if (result != SendResult.SENT) {
-        return result;
-      }
-      answerBatch.sessionId(sessionId).clientSequence(clientSequence).sequence(sequence);
-      firstSequence = sequence;
-    }
-    int entry = batch.add(sessionId, clientSequence, payload, offset, length);
-    batch.putUint16(entry + Short.BYTES, (int) (sequence - firstSequence));
-    return SendResult.SENT;
-  }
-
   @Override
   public SendResult flush() {
-    return batch.flush();
+    SendResult result = isInBatch ? stream.flush() : SendResult.SENT;
+    isInBatch = result != SendResult.SENT;
+    return result;
   }
 
   @Override
   public void close() {
     releaseRecipient();
-    sink.close();
   }
 }

@@ -149,6 +149,7 @@ public final class CatchUpPublisher implements AutoCloseable {
   /** Reports that a process has forced durability. Only nodes of wire version 9 can read this. */
   public SendResult forced(int nodeId, long incarnation) {
     forced.wrapAndApplyHeader(forcedFrame, 0, header).nodeId(nodeId).incarnation(incarnation);
+    FrameCheck.markCompatible(forcedFrame);
     return sink.offer(forcedFrame, 0, FORCED_LENGTH);
   }
 

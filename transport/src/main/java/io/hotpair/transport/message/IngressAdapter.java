@@ -22,6 +22,7 @@ import io.hotpair.transport.sbe.SessionCheckDecoder;
 import io.hotpair.transport.sbe.SessionCloseDecoder;
 import io.hotpair.transport.sbe.SessionNameDecoder;
 import io.hotpair.transport.sbe.SessionOpenDecoder;
+import io.hotpair.transport.sbe.StreamAnsweredDecoder;
 import io.hotpair.transport.socket.Speakers;
 import java.nio.ByteOrder;
 import java.util.List;
@@ -70,6 +71,7 @@ public final class IngressAdapter extends MessageAdapter {
   private final UnsafeBuffer queryBytes = new UnsafeBuffer(0, 0);
   private final KeepAliveDecoder keepAlive = new KeepAliveDecoder();
   private final AnsweredDecoder answered = new AnsweredDecoder();
+  private final StreamAnsweredDecoder streamAnswered = new StreamAnsweredDecoder();
   private final ConfirmDecoder confirm = new ConfirmDecoder();
   private final PauseDecoder pause = new PauseDecoder();
   private final FollowDecoder follow = new FollowDecoder();
@@ -175,6 +177,7 @@ public final class IngressAdapter extends MessageAdapter {
           case QueryDecoder.TEMPLATE_ID -> onQuery(buffer, offset, length);
           case PositionQueryDecoder.TEMPLATE_ID -> onPositionQuery(buffer, offset, length);
           case AnsweredDecoder.TEMPLATE_ID -> onAnswered(buffer, offset, length);
+          case StreamAnsweredDecoder.TEMPLATE_ID -> onStreamAnswered(buffer, offset, length);
           case KeepAliveDecoder.TEMPLATE_ID -> onKeepAlive(buffer, offset, length);
           case SessionOpenDecoder.TEMPLATE_ID -> onSessionOpen(buffer, offset, length);
           case SessionCheckDecoder.TEMPLATE_ID -> onSessionCheck(buffer, offset, length);
@@ -280,6 +283,17 @@ public final class IngressAdapter extends MessageAdapter {
     answered.wrap(buffer, body, check.blockLength(), check.version());
     return !check.node(answered.nodeId())
         || handler.onAnswered(answered.sessionId(), answered.clientSequence(), answered.nodeId());
+  }
+
+  private boolean onStreamAnswered(DirectBuffer buffer, int offset, int length) {
+    if (!check.block(length, StreamAnsweredDecoder.BLOCK_LENGTH)) {
+      return true;
+    }
+    int body = offset + FrameCheck.HEADER_LENGTH;
+    streamAnswered.wrap(buffer, body, check.blockLength(), check.version());
+    int nodeId = streamAnswered.nodeId();
+    return !check.node(nodeId)
+        || handler.onStreamAnswered(streamAnswered.sessionId(), streamAnswered.sequence(), nodeId);
   }
 
   private boolean onSessionOpen(DirectBuffer buffer, int offset, int length) {

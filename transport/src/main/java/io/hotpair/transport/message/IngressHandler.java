@@ -154,6 +154,15 @@ public interface IngressHandler {
   }
 
   /**
+   * Like {@link #onAnswered}, for all sessions at this session's response address.
+   *
+   * @param sequence they have received the answers up to this record.
+   */
+  default boolean onStreamAnswered(long sessionId, long sequence, int nodeId) {
+    return true;
+  }
+
+  /**
    * Handles a request to close a session.
    *
    * @return false to receive the message again.

@@ -18,6 +18,7 @@ import io.hotpair.transport.sbe.SessionCheckEncoder;
 import io.hotpair.transport.sbe.SessionCloseEncoder;
 import io.hotpair.transport.sbe.SessionNameEncoder;
 import io.hotpair.transport.sbe.SessionOpenEncoder;
+import io.hotpair.transport.sbe.StreamAnsweredEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -47,6 +48,7 @@ public final class IngressPublisher implements AutoCloseable {
   private final OfferEncoder offer = new OfferEncoder();
   private final KeepAliveEncoder keepAlive = new KeepAliveEncoder();
   private final AnsweredEncoder answered = new AnsweredEncoder();
+  private final StreamAnsweredEncoder streamAnswered = new StreamAnsweredEncoder();
   private final SessionOpenEncoder sessionOpen = new SessionOpenEncoder();
   private final SessionCheckEncoder sessionCheck = new SessionCheckEncoder();
   private final ConfirmEncoder confirm = new ConfirmEncoder();
@@ -242,6 +244,21 @@ public final class IngressPublisher implements AutoCloseable {
         .clientSequence(clientSequence)
         .nodeId(nodeId);
     return send(answered.encodedLength());
+  }
+
+  /**
+   * Acknowledges the answers of all sessions at this session's address, up to a record. Nodes of
+   * wire version 9 reject this message.
+   *
+   * @param nodeId the node that was first to deliver that record's answer.
+   */
+  public SendResult streamAnswered(long sessionId, long sequence, int nodeId) {
+    streamAnswered
+        .wrapAndApplyHeader(scratch, 0, header)
+        .sessionId(sessionId)
+        .sequence(sequence)
+        .nodeId(nodeId);
+    return send(streamAnswered.encodedLength());
   }
 
   /** Asks all nodes to report if a session has ended. See {@link IngressHandler#onSessionCheck}. */

@@ -2,6 +2,7 @@ package io.hotpair.transport.socket;
 
 import java.net.InetSocketAddress;
 import java.nio.channels.DatagramChannel;
+import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 
 /** Tracks whether one socket of a media driver has data to read. */
@@ -56,6 +57,10 @@ final class ReadySocket {
       quietKey.cancel();
       sockets.forget();
     }
+  }
+
+  SelectableChannel channel() {
+    return urgentKey.channel();
   }
 
   int port() {

@@ -114,6 +114,26 @@ public final class ReadySockets implements AutoCloseable {
     register(channel, urgent, SelectionKey.OP_READ, onReadable);
   }
 
+  /**
+   * Lets the sockets for inbound streams end a wait on the caller's own selector, and returns
+   * whether there are any. Call this before each wait, because sockets come and go.
+   */
+  public boolean endWaitsOf(Selector selector) {
+    if (!hasWaited) {
+      hasWaited = true;
+      TimeSlice.shorten();
+    }
+    boolean hasReceiver = false;
+    for (int i = 0; i < opened.size(); i++) {
+      ReadySocket socket = opened.get(i);
+      if (!socket.isQuiet() && socket.channel().keyFor(selector) == null) {
+        register(socket.channel(), selector, SelectionKey.OP_READ, null);
+      }
+      hasReceiver |= !socket.isQuiet();
+    }
+    return hasReceiver;
+  }
+
   SelectionKey watchUrgent(SelectableChannel channel, ReadySocket socket) {
     return register(channel, urgent, 0, socket);
   }

@@ -3,7 +3,6 @@ package io.hotpair.transport.streams;
 import io.hotpair.transport.channel.ChannelSpec;
 import io.hotpair.transport.channel.DriverSettings;
 import io.hotpair.transport.frame.FrameCheck;
-import io.hotpair.transport.frame.FrameSink;
 import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.memory.BufferNeed;
 import io.hotpair.transport.message.AnswerSender;
@@ -58,7 +57,7 @@ public final class AnswerPublisher implements AnswerSender {
     this.nodeId = nodeId;
     invalidAddress = null;
     stream = streams.acquire(address, DriverSettings.ANSWER_TERM_LENGTH);
-    writer = new AnswerWriter(nodeId, new CurrentStream(), recipients);
+    writer = new AnswerWriter(stream.batcher(), recipients);
   }
 
   private AnswerPublisher(int nodeId, String invalidAddress) {
@@ -144,6 +143,8 @@ public final class AnswerPublisher implements AnswerSender {
   public void close() {
     if (!closed && writer != null) {
       writer.close();
+      releaseLonger();
+      streams.release(address, stream);
     }
     closed = true;
   }
@@ -164,6 +165,7 @@ public final class AnswerPublisher implements AnswerSender {
     if (longer.isConnected()) {
       streams.release(address, stream);
       stream = longer;
+      writer.moveTo(stream.batcher());
       longer = null;
       return SendResult.SENT;
     }
@@ -193,41 +195,6 @@ public final class AnswerPublisher implements AnswerSender {
     if (!hasWarned) {
       hasWarned = true;
       streams.warn(text);
-    }
-  }
-
-  /** Closing this sink gives up the recipient's share of the streams. */
-  private final class CurrentStream implements FrameSink {
-    @Override
-    public SendResult offer(DirectBuffer frame, int offset, int length) {
-      return stream.offer(frame, 0, frame, offset, length);
-    }
-
-    @Override
-    public SendResult offer(
-        DirectBuffer prefix, int prefixLength, DirectBuffer payload, int offset, int length) {
-      return stream.offer(prefix, prefixLength, payload, offset, length);
-    }
-
-    @Override
-    public int maxPayloadLength() {
-      return stream.maxPayloadLength();
-    }
-
-    @Override
-    public int termLength() {
-      return stream.termLength();
-    }
-
-    @Override
-    public long position() {
-      return stream.position();
-    }
-
-    @Override
-    public void close() {
-      releaseLonger();
-      streams.release(address, stream);
     }
   }
 }

@@ -13,6 +13,7 @@ import io.hotpair.transport.frame.FrameSink;
 import io.hotpair.transport.frame.PublicationSink;
 import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.memory.StreamBudget;
+import io.hotpair.transport.message.AnswerBatcher;
 import io.hotpair.transport.message.AnswerWriter;
 import java.io.File;
 import java.util.concurrent.locks.Lock;
@@ -44,6 +45,7 @@ final class AnswerStream {
   /** Null if the driver's memory is not limited. */
   private final @Nullable StreamBudget budget;
 
+  private final AnswerBatcher batcher;
   private final Lock sending = new ReentrantLock();
   private volatile @Nullable FrameSink sink;
   private volatile @Nullable String failure;
@@ -55,7 +57,9 @@ final class AnswerStream {
   private long retryNs = System.nanoTime();
   private boolean isClosed;
 
-  AnswerStream(MediaDriverLauncher driver, ClusterId cluster, ChannelSpec spec, int termLength) {
+  AnswerStream(
+      MediaDriverLauncher driver, ClusterId cluster, ChannelSpec spec, int termLength, int nodeId) {
+    batcher = new AnswerBatcher(nodeId, new Sink());
     aeron = driver.aeron();
     budget = driver.budget();
     this.cluster = cluster;
@@ -162,23 +166,8 @@ final class AnswerStream {
     }
   }
 
-  /**
-   * Sends a frame. Another thread's send counts as back pressure, because it may be descheduled.
-   */
-  SendResult offer(
-      DirectBuffer prefix, int prefixLength, DirectBuffer payload, int offset, int length) {
-    FrameSink opened = sink;
-    if (opened == null) {
-      return SendResult.NOT_CONNECTED;
-    }
-    if (!sending.tryLock()) {
-      return SendResult.BACK_PRESSURED;
-    }
-    try {
-      return opened.offer(prefix, prefixLength, payload, offset, length);
-    } finally {
-      sending.unlock();
-    }
+  AnswerBatcher batcher() {
+    return batcher;
   }
 
   boolean isConnected() {
@@ -190,11 +179,6 @@ final class AnswerStream {
   int maxPayloadLength() {
     FrameSink opened = sink;
     return opened == null ? 0 : opened.maxPayloadLength();
-  }
-
-  long position() {
-    FrameSink opened = sink;
-    return opened == null ? 0 : opened.position();
   }
 
   int termLength() {
@@ -214,5 +198,52 @@ final class AnswerStream {
   /** Returns whether the publication waits for shared memory. */
   boolean lacksMemory() {
     return lacksMemory;
+  }
+
+  /** The publication, once it is open. */
+  private final class Sink implements FrameSink {
+    @Override
+    public SendResult offer(DirectBuffer frame, int offset, int length) {
+      return offer(frame, 0, frame, offset, length);
+    }
+
+    /** Another thread's send counts as back pressure, because it may be descheduled. */
+    @Override
+    public SendResult offer(
+        DirectBuffer prefix, int prefixLength, DirectBuffer payload, int offset, int length) {
+      FrameSink opened = sink;
+      if (opened == null) {
+        return SendResult.NOT_CONNECTED;
+      }
+      if (!sending.tryLock()) {
+        return SendResult.BACK_PRESSURED;
+      }
+      try {
+        return opened.offer(prefix, prefixLength, payload, offset, length);
+      } finally {
+        sending.unlock();
+      }
+    }
+
+    @Override
+    public int maxPayloadLength() {
+      return AnswerStream.this.maxPayloadLength();
+    }
+
+    @Override
+    public int termLength() {
+      return termLength;
+    }
+
+    @Override
+    public long position() {
+      FrameSink opened = sink;
+      return opened == null ? 0 : opened.position();
+    }
+
+    @Override
+    public void close() {
+      // The thread of the Aeron client closes the publication.
+    }
   }
 }

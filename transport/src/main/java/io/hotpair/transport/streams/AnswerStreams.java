@@ -29,8 +29,10 @@ final class AnswerStreams {
   private final Map<List<Object>, Entry> entries = new HashMap<>();
   private final MediaDriverLauncher driver;
   private final ClusterId cluster;
+  private final int nodeId;
 
-  AnswerStreams(MediaDriverLauncher driver, ClusterId cluster) {
+  AnswerStreams(MediaDriverLauncher driver, ClusterId cluster, int nodeId) {
+    this.nodeId = nodeId;
     this.driver = driver;
     this.cluster = cluster;
   }
@@ -40,7 +42,7 @@ final class AnswerStreams {
     List<Object> key = keyOf(address, termLength);
     Entry entry = entries.get(key);
     if (entry == null) {
-      entry = new Entry(new AnswerStream(driver, cluster, address, termLength));
+      entry = new Entry(new AnswerStream(driver, cluster, address, termLength, nodeId));
       entries.put(key, entry);
       driver.submit(entry.stream::open);
     } else if (entry.stream.forgetFailure()) {

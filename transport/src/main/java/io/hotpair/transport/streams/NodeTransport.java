@@ -76,8 +76,8 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
       ClusterId cluster) {
     topology.requireNode(nodeId);
     Aeron aeron = driver.aeron();
-    answers = new AnswerStreams(driver, cluster);
-    outputs = new AnswerStreams(driver, cluster);
+    answers = new AnswerStreams(driver, cluster, nodeId);
+    outputs = new AnswerStreams(driver, cluster, nodeId);
     this.cluster = cluster;
     this.nodeId = nodeId;
     ingressPort = topology.ingressPort(nodeId);

@@ -31,6 +31,7 @@ import io.hotpair.transport.sbe.SiteReportEncoder;
 import io.hotpair.transport.sbe.SnapshotChunkEncoder;
 import io.hotpair.transport.sbe.SnapshotRequestEncoder;
 import io.hotpair.transport.sbe.SpeaksEncoder;
+import io.hotpair.transport.sbe.StreamAnsweredEncoder;
 import io.hotpair.transport.sbe.ViewEncoder;
 import io.hotpair.transport.sbe.WelcomeEncoder;
 import io.hotpair.transport.sbe.WireRole;
@@ -250,6 +251,8 @@ public final class FrameSamples {
     keep("KeepAlive", buffer, keepAlive.sessionId(1).encodedLength());
     AnsweredEncoder answered = new AnsweredEncoder().wrapAndApplyHeader(buffer, 0, header);
     keep("Answered", buffer, answered.sessionId(1).clientSequence(2).nodeId(1).encodedLength());
+    StreamAnsweredEncoder all = new StreamAnsweredEncoder().wrapAndApplyHeader(buffer, 0, header);
+    keep("StreamAnswered", buffer, all.sessionId(1).sequence(2).nodeId(1).encodedLength());
     SessionNameEncoder name = new SessionNameEncoder().wrapAndApplyHeader(buffer, 0, header);
     keep("SessionName", buffer, name.sessionId(1).putRequest(new byte[] {6}, 0, 1).encodedLength());
     SessionCheckEncoder check = new SessionCheckEncoder().wrapAndApplyHeader(buffer, 0, header);

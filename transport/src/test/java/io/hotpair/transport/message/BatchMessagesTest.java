@@ -37,7 +37,7 @@ class BatchMessagesTest {
   private final Recipients recipients = new Recipients(() -> this.nowNs);
   private final IngressAdapter ingress =
       new IngressAdapter(new Handler(), rejections, cluster, null, recipients);
-  private final AnswerWriter node = new AnswerWriter(1, new Sink(), recipients);
+  private final AnswerWriter node = new AnswerWriter(new AnswerBatcher(1, new Sink()), recipients);
   private final AnswerAdapter answers =
       new AnswerAdapter(
           (nodeId, status, session, number, sequence, buffer, offset, length) ->

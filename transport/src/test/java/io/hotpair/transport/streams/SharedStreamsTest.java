@@ -9,6 +9,7 @@ import io.hotpair.transport.frame.FrameRejections;
 import io.hotpair.transport.frame.FrameSink;
 import io.hotpair.transport.frame.Reassembly;
 import io.hotpair.transport.frame.SendResult;
+import io.hotpair.transport.message.AnswerBatcher;
 import io.hotpair.transport.message.AnswerWriter;
 import io.hotpair.transport.message.FrameReceiver;
 import io.hotpair.transport.message.IngressAdapter;
@@ -60,7 +61,7 @@ class SharedStreamsTest {
   private final class Client {
     final List<Long> received = new ArrayList<>();
     final AnswerWriter fromNode =
-        new AnswerWriter(0, new Sink(toClients::add, () -> true), recipients);
+        new AnswerWriter(new AnswerBatcher(0, new Sink(toClients::add, () -> true)), recipients);
     final ClientTransport transport;
     final long id;
     Runnable onAnswer = () -> {};

@@ -14,6 +14,7 @@ import io.hotpair.engine.kernel.client.Reply;
 import io.hotpair.engine.kernel.client.TimelineFilter;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.driver.MediaDriverLauncher;
+import java.nio.channels.Selector;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -125,6 +126,20 @@ public final class ClientDriver implements AutoCloseable {
    */
   public synchronized int poll() {
     return isPolled && !users.isEmpty() ? launcher.invokeInARow() + streams.poll() : 0;
+  }
+
+  /**
+   * Lets an event loop block in its own selector, after {@link #poll} and its clients have found no
+   * work. Call this before each wait, and wait for at most a millisecond. A message from the
+   * cluster then ends the wait, with a key that has no attachment. The calling thread also asks
+   * Linux for a short time slice, as a node's does.
+   *
+   * @param selector the event loop's selector, which must be the same in all calls.
+   * @return false if no message would end the wait, as with IPC or dedicated threads. Use an idle
+   *     strategy then.
+   */
+  public synchronized boolean endWaitsOf(Selector selector) {
+    return isPolled && !users.isEmpty() && launcher.endWaitsOf(selector);
   }
 
   boolean isPolled() {

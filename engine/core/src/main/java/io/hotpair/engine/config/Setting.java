@@ -634,9 +634,10 @@ public enum Setting {
       "hotpair.snapshot.cpu.percent",
       whole(1, 100),
       "25",
-      "Percentage of one core that taking a snapshot may use. The limit is lifted"
-          + " while a snapshot is two intervals of records or bytes behind. Snapshots that are due only because of"
-          + " `hotpair.snapshot.replay.records` get two fifths of this percentage."),
+      "Percentage of one core that taking a snapshot may use. Snapshots that are due only because of"
+          + " `hotpair.snapshot.replay.records` get two fifths of it, unless it is 100. The limit is"
+          + " lifted while snapshots are far behind. Unless you set it, a node with three spare"
+          + " processors has no limit."),
   SNAPSHOT_KEEP(
       Task.EXPERT,
       "hotpair.snapshot.keep",

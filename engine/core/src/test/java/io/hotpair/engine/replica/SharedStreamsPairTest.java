@@ -1,6 +1,7 @@
 package io.hotpair.engine.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,6 +20,7 @@ import io.hotpair.engine.session.SessionName;
 import io.hotpair.testing.Await;
 import io.hotpair.testing.EmptySnapshots;
 import java.io.IOException;
+import java.nio.channels.Selector;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
@@ -243,6 +246,47 @@ class SharedStreamsPairTest {
         () ->
             streamsOf(standby, "publications").size() == 4 + 2
                 && streamsOf(standby, "images").size() <= received);
+  }
+
+  /** No session acknowledges in time by itself, because it has only one operation in flight. */
+  @Test
+  void shouldAcknowledgeTheAnswersOfAllSessionsTogether() {
+    start("multicast", 120_000);
+    List<Trader> traders = Stream.generate(() -> new Trader(null)).limit(200).toList();
+    LongSupplier second = () -> traders.stream().mapToLong(t -> t.client.secondAnswers()).sum();
+    await(
+        "fewer than half of a round's answers arrive twice",
+        () -> {
+          long before = second.getAsLong();
+          for (int turn = 0; turn < 3; turn++) {
+            traders.forEach(trader -> trader.roundTrips(1, 0));
+          }
+          return second.getAsLong() - before < 3L * traders.size() / 2;
+        });
+
+    int primary = pair.primary();
+    traders.forEach(trader -> trader.offer(8, 0));
+    CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> pair.stop(primary));
+    await("the primary has stopped", stop::isDone);
+    stop.join();
+    await("all are answered", () -> traders.stream().allMatch(t -> t.client.unanswered() == 0));
+  }
+
+  @Test
+  void shouldEndTheWaitOfAnApplicationsSelector() throws IOException {
+    start("unicast", 120_000);
+    try (Selector selector = Selector.open()) {
+      assertFalse(driver.endWaitsOf(selector), "nothing can arrive without a client");
+      Trader trader = new Trader(null);
+      trader.roundTrips(1, 0);
+      trader.offer(8, 0);
+      while (trader.client.unanswered() > 0) {
+        if (driver.poll() + trader.client.poll() == 0) {
+          assertTrue(driver.endWaitsOf(selector));
+          assertTrue(selector.select(key -> assertNull(key.attachment()), 60_000) > 0);
+        }
+      }
+    }
   }
 
   @ParameterizedTest

@@ -163,6 +163,14 @@ final class ClientAdapter implements IngressHandler {
   }
 
   @Override
+  public boolean onStreamAnswered(long sessionId, long sequence, int byNodeId) {
+    if (!isIgnored(sessionId)) {
+      node.intake().onStreamAnswered(sessionId, sequence, byNodeId);
+    }
+    return true;
+  }
+
+  @Override
   public boolean onSessionClose(long sessionId) {
     return isIgnored(sessionId) || node.ingress().onSessionClose(sessionId);
   }

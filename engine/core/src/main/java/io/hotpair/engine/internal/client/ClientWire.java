@@ -7,6 +7,7 @@ import io.hotpair.engine.kernel.client.SendLimit;
 import io.hotpair.engine.kernel.client.SessionConfig;
 import io.hotpair.engine.kernel.client.SessionOptions;
 import io.hotpair.engine.kernel.client.SessionPort;
+import io.hotpair.engine.kernel.client.StreamAcks;
 import io.hotpair.engine.kernel.client.Subscription;
 import io.hotpair.engine.kernel.client.TimelineFilter;
 import io.hotpair.engine.kernel.model.PositionRequest;
@@ -37,6 +38,12 @@ import org.jspecify.annotations.Nullable;
  * Operations and answers allocate nothing. Not thread-safe.
  */
 public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoCloseable {
+  /** What all sessions on the same streams have in common. */
+  public static final class Shared {
+    private final SendLimit sendLimit = new SendLimit();
+    private final StreamAcks acks = new StreamAcks();
+  }
+
   /** A node that cannot serve a client reports the reason sooner than this. */
   private static final long ONE_WAY_NS = 3_000_000_000L;
 
@@ -45,7 +52,7 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
   private final Reply reply = new Reply();
   private final String clusterName;
   private final ClientTransport streams;
-  private final SendLimit sendLimit;
+  private final Shared shared;
   private final TimelineFilter timelines;
   private IngressPublisher observer;
   private boolean isBatching;
@@ -55,7 +62,7 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
       String clusterName,
       Consumer<Reply> receiver,
       BiFunction<AnswerHandler, ClusterId, ClientTransport> opener) {
-    this(clusterName, receiver, opener, new SendLimit(), new TimelineFilter.Newest());
+    this(clusterName, receiver, opener, new Shared(), new TimelineFilter.Newest());
   }
 
   /**
@@ -63,18 +70,18 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
    *
    * @param clusterName the cluster to connect to, or empty for any cluster.
    * @param receiver is called by {@link #poll}.
-   * @param sendLimit the same object for all sessions on the same streams.
+   * @param shared the same object for all sessions on the same streams.
    * @param newest the same object for all clients of a media driver.
    */
   public ClientWire(
       String clusterName,
       Consumer<Reply> receiver,
       BiFunction<AnswerHandler, ClusterId, ClientTransport> opener,
-      SendLimit sendLimit,
+      Shared shared,
       TimelineFilter.Newest newest) {
     this.clusterName = clusterName;
     timelines = new TimelineFilter(newest);
-    this.sendLimit = sendLimit;
+    this.shared = shared;
     AnswerHandler decoder =
         (nodeId, status, recipientId, number, sequence, buffer, offset, length) -> {
           boolean isTimeline = TimelineFrame.matches(status, number, length);
@@ -283,6 +290,11 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
   }
 
   @Override
+  public boolean acknowledgeStream(long id, long sequence, int nodeId) {
+    return streams.ingress().streamAnswered(id, sequence, nodeId) == SendResult.SENT;
+  }
+
+  @Override
   public boolean query(
       long id,
       long number,
@@ -342,7 +354,12 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
 
   @Override
   public SendLimit sendLimit() {
-    return sendLimit;
+    return shared.sendLimit;
+  }
+
+  @Override
+  public StreamAcks streamAcks() {
+    return shared.acks;
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.hotpair.engine.internal.client;
 
 import io.hotpair.engine.kernel.client.Reply;
-import io.hotpair.engine.kernel.client.SendLimit;
 import io.hotpair.engine.kernel.client.TimelineFilter;
 import io.hotpair.transport.channel.ChannelSpec;
 import io.hotpair.transport.channel.Channels;
@@ -27,7 +26,7 @@ public final class ClusterStreams {
 
   private record Addresses(List<ChannelSpec> destinations, String responseHost) {}
 
-  private record Entry(Addresses addresses, SharedStreams streams, SendLimit sendLimit) {}
+  private record Entry(Addresses addresses, SharedStreams streams, ClientWire.Shared common) {}
 
   private final List<Entry> shared = new ArrayList<>();
   private final TimelineFilter.Newest timelines;
@@ -59,7 +58,7 @@ public final class ClusterStreams {
                 (handler, cluster) ->
                     new ClientTransport(
                         entry.streams(), handler, new FrameRejections(), cluster, wakeUp),
-                entry.sendLimit(),
+                entry.common(),
                 timelines);
     return isSharing
         ? share(use, join)
@@ -86,7 +85,7 @@ public final class ClusterStreams {
     SharedStreams streams =
         SharedStreams.open(
             driver.aeron(), use.topology(), use.responseHost(), new FrameRejections(), users);
-    return new Entry(addressesOf(use), streams, new SendLimit());
+    return new Entry(addressesOf(use), streams, new ClientWire.Shared());
   }
 
   private static Addresses addressesOf(Use use) {

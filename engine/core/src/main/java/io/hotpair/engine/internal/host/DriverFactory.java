@@ -49,10 +49,13 @@ public record DriverFactory(Settings settings, ThreadSettings threads, Topology 
    * the driver a core. The driver's own threads would add three handoffs to each operation.
    */
   private MediaDriverContext ofOneNode(MediaDriverContext context) {
-    boolean hasCore =
-        Stream.of(Setting.CPU_RECEIVER, Setting.CPU_SENDER, Setting.CPU_CONDUCTOR)
-            .anyMatch(core -> settings.getInt(core) != PinnedAgent.ANY_CORE);
-    return hasCore ? context : context.threadingMode(ThreadingMode.INVOKER);
+    return isPinned(settings) ? context : context.threadingMode(ThreadingMode.INVOKER);
+  }
+
+  /** Returns whether one of the driver's threads has a core, so that all three threads exist. */
+  public static boolean isPinned(Settings settings) {
+    return Stream.of(Setting.CPU_RECEIVER, Setting.CPU_SENDER, Setting.CPU_CONDUCTOR)
+        .anyMatch(core -> settings.getInt(core) != PinnedAgent.ANY_CORE);
   }
 
   /** Launches the driver for a node of the warm-up, with room for only a few clients. */

@@ -3,6 +3,8 @@ package io.hotpair.engine.internal.launch;
 import io.hotpair.engine.config.RetentionPolicy;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.config.ThreadingMode;
+import io.hotpair.engine.internal.host.DriverFactory;
 import io.hotpair.engine.internal.snapshot.SnapshotSchedule;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +31,12 @@ public record SnapshotSettings(
     Path archive,
     long holdRecords,
     long diskLowBytes) {
+  private static final int UNPACED = 100;
+  private static final int DRIVER_THREADS = 3;
+
+  /** One each for the snapshots, for the JVM's own threads, and for the kernel. */
+  private static final int SPARE_PROCESSORS = 3;
+
   private static final long MIN_SEGMENT_BYTES = 16 << 20;
   private static final long MAX_SEGMENT_BYTES = 1 << 30;
 
@@ -54,6 +62,16 @@ public record SnapshotSettings(
     return Math.max(MIN_SEGMENT_BYTES, Math.min(quarter, MAX_SEGMENT_BYTES));
   }
 
+  /** Unless the user has set a limit, a node with spare cores does not pace its snapshots. */
+  static int cpuPercent(Settings settings, int processors) {
+    boolean isShared =
+        settings.getEnum(Setting.THREADS, ThreadingMode.class) == ThreadingMode.SHARED;
+    int busy = (isShared ? 1 : 2) + (DriverFactory.isPinned(settings) ? DRIVER_THREADS : 0);
+    return processors - busy >= SPARE_PROCESSORS && !settings.isGiven(Setting.SNAPSHOT_CPU_PERCENT)
+        ? UNPACED
+        : settings.getInt(Setting.SNAPSHOT_CPU_PERCENT);
+  }
+
   static SnapshotSettings of(Settings settings) {
     RetentionPolicy policy = settings.getEnum(Setting.RETENTION, RetentionPolicy.class);
     String archive = settings.get(Setting.RETENTION_ARCHIVE_DIR);
@@ -70,7 +88,7 @@ public record SnapshotSettings(
     return new SnapshotSettings(
         new SnapshotSchedule(operations, bytes, intervalNs, isOff ? 0 : replayRecords, digests),
         settings.getInt(Setting.SNAPSHOT_PRIMARY_FACTOR),
-        settings.getInt(Setting.SNAPSHOT_CPU_PERCENT),
+        cpuPercent(settings, Runtime.getRuntime().availableProcessors()),
         settings.getInt(Setting.SNAPSHOT_KEEP),
         policy,
         policy == RetentionPolicy.ARCHIVE ? Path.of(archive) : null,

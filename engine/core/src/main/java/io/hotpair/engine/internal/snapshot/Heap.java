@@ -1,5 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
+import org.agrona.concurrent.UnsafeBuffer;
+
 /** The size and use of the Java heap. No method triggers a garbage collection. */
 public interface Heap {
   /** Returns the limit set by {@code -Xmx}. */
@@ -16,6 +18,11 @@ public interface Heap {
   /** Returns the share of {@code -XX:MaxDirectMemorySize} that is in use, from 0 to 1. */
   default double directShare() {
     return 0;
+  }
+
+  /** Returns the memory for one state's cached answers. The caller must close it. */
+  default CacheMemory newCacheMemory() {
+    return length -> new UnsafeBuffer(new byte[length]);
   }
 
   /** Returns the bytes that survived the last old-generation collection, or 0 if there was none. */

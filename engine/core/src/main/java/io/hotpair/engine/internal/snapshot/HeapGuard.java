@@ -140,6 +140,11 @@ public final class HeapGuard {
     return wasExhausted;
   }
 
+  /** See {@link Heap#newCacheMemory}. */
+  CacheMemory newCacheMemory() {
+    return heap.newCacheMemory();
+  }
+
   /** Called just before a second instance is created. */
   void onCreating() {
     wasExhausted = false;

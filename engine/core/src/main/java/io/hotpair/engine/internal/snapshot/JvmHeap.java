@@ -48,6 +48,11 @@ public enum JvmHeap implements Heap {
   }
 
   @Override
+  public CacheMemory newCacheMemory() {
+    return new NativeMemory();
+  }
+
+  @Override
   public long retainedBytes() {
     return sumOfOldPools(MemoryPoolMXBean::getCollectionUsage);
   }

@@ -42,9 +42,13 @@ public final class Pacer {
     return new Pacer(FULL_CORE, () -> 0);
   }
 
-  /** Returns a pacer with a smaller share of a core, for work that is not urgent. */
+  /** Returns a pacer with a smaller share of a core, unless this one has no limit. */
   Pacer leisurely() {
-    return new Pacer(Math.max(1, percent * 2 / 5), clock, rest, check);
+    return isUnlimited() ? this : new Pacer(Math.max(1, percent * 2 / 5), clock, rest, check);
+  }
+
+  boolean isUnlimited() {
+    return percent == FULL_CORE;
   }
 
   /** Returns a pacer that never sleeps, but runs the same checks. */

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.kernel.state.SnapshotException;
 import java.lang.ref.SoftReference;
+import org.agrona.CloseHelper;
 
 /**
  * Holds the second service instance. Between two steps of a snapshot, the JVM may collect the
@@ -12,6 +13,10 @@ final class SnapshotInstance {
   private final HeapGuard heap;
   private SoftReference<ShadowState> retained;
   private ShadowState pinned;
+
+  /** Kept here, because it must also be freed if the JVM has collected the instance. */
+  private CacheMemory caches;
+
   private boolean freesItself;
 
   SnapshotInstance(HeapGuard heap) {
@@ -21,6 +26,9 @@ final class SnapshotInstance {
   void set(ShadowState shadow) {
     retained = new SoftReference<>(shadow);
     pinned = shadow;
+    CloseHelper.close(caches);
+    caches = heap.newCacheMemory();
+    shadow.state().cacheAnswersIn(caches::allocate);
     freesItself = ServiceInstances.freesItself(shadow.service());
   }
 
@@ -68,6 +76,7 @@ final class SnapshotInstance {
     }
     pinned = null;
     retained = null;
+    CloseHelper.close(caches);
     heap.onDropped();
   }
 }

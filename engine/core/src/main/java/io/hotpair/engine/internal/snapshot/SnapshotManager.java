@@ -305,10 +305,16 @@ public final class SnapshotManager {
     return proof.isPassedFor(source.rules()) && proof.state() != State.INCONCLUSIVE;
   }
 
-  /** A replay that kept to its share could fall behind for good, until the disk is full (L3). */
+  /**
+   * A replay that kept to its share could fall behind for good, so that a restart takes ever longer
+   * and the disk fills (L3).
+   */
   private Pacer paceOf(Purpose now) {
     long bytes = source.journal().appendedBytes() - lastBytes;
-    if (schedule.isDue(target() - lastSequence, bytes, 0, OVERDUE_INTERVALS * factor.getAsInt())) {
+    long records = target() - lastSequence;
+    int intervals = OVERDUE_INTERVALS * factor.getAsInt();
+    if (schedule.isDue(records, bytes, 0, intervals)
+        || (intervals > 0 && schedule.isReplayOverdue(records, store.newest()))) {
       return unlimited;
     }
     return now != Purpose.OPTIONAL || isUrgent() ? snapshotter.guarded : leisurely;

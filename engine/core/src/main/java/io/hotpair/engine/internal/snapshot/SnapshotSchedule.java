@@ -37,6 +37,14 @@ public record SnapshotSchedule(
     return replayRecords > 0 && records >= replayRecords && newest.isWorth(records);
   }
 
+  /**
+   * Returns whether the records since the start of a snapshot make a restart markedly slower. For a
+   * large state, that takes half of the records that are worth a snapshot.
+   */
+  boolean isReplayOverdue(long records, SnapshotStore.Newest newest) {
+    return isOver(records, replayRecords, 1) && newest.isWorth(2 * records);
+  }
+
   private static boolean isOver(long value, long interval, int factor) {
     return interval > 0 && value / factor >= interval;
   }

@@ -123,7 +123,7 @@ public final class Snapshotter {
       check(instance.get(), goalDigest);
       proof.onGoalReached(instance.get());
       if (onTaken != null) {
-        onTaken.accept(write(instance.get()));
+        onTaken.accept(write(instance.get(), pace.isUnlimited() ? pace : guarded));
       }
       return true;
     } catch (Throwable e) {
@@ -197,14 +197,14 @@ public final class Snapshotter {
     }
   }
 
-  private Taken write(ShadowState shadow) {
+  private Taken write(ShadowState shadow, Pacer pace) {
     if (!proof.isPassedFor(shadow.state().rules())) {
       throw new SnapshotException("no proof has passed for the service version of record " + goal);
     }
     long startNs = System.nanoTime();
     source.forceUpTo(shadow.sequence());
     SnapshotHeader header = shadow.header(subject.cluster());
-    long bytes = store.write(header, shadow.state(), guarded);
+    long bytes = store.write(header, shadow.state(), pace);
     proof.onSnapshotWritten(shadow.sequence());
     long writeNs = System.nanoTime() - startNs;
     Taken taken = new Taken(shadow.sequence(), header.epoch(), bytes, replayed, replayNs, writeNs);

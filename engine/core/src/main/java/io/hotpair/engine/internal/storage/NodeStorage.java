@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.storage;
 
+import io.hotpair.engine.internal.snapshot.CacheMemory;
 import io.hotpair.engine.internal.snapshot.CatchUpFiles;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.kernel.node.Node;
@@ -33,6 +34,7 @@ public final class NodeStorage implements AutoCloseable {
   private volatile @Nullable SegmentedJournal outputLog;
   private @Nullable RuntimeException missingOutputs;
   private @Nullable RuntimeException reported;
+  private @Nullable CacheMemory caches;
 
   /** Opens all of the node's files. If this constructor fails, no file stays open. */
   NodeStorage(StoragePlan plan, StoragePort port) {
@@ -157,6 +159,8 @@ public final class NodeStorage implements AutoCloseable {
 
   /** Restores the snapshot to start from, if there is one, and prepares the replay's check. */
   public void restore(Node node) {
+    caches = port.heap().newCacheMemory();
+    node.replicated().cacheAnswersIn(caches::allocate);
     if (base != null) {
       node.startFrom(base);
       plan.log().event("restored", "sequence", base.sequence(), "snapshot", base.path().toString());
@@ -166,7 +170,7 @@ public final class NodeStorage implements AutoCloseable {
 
   @Override
   public void close() {
-    CloseHelper.closeAll(outputLog, snapshots, journal);
+    CloseHelper.closeAll(outputLog, snapshots, journal, caches);
   }
 
   private final class OutputLogs implements CatchUpFiles.Logs {

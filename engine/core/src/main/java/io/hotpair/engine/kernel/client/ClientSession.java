@@ -243,7 +243,7 @@ public final class ClientSession {
     } else {
       clusterId = finder.clusterId();
       port.bind(clusterId);
-      requests.start(sessionId, config);
+      requests.start(sessionId, clusterId, config);
       outputs = subscribe.apply(sessionId);
       stall = null; // forget a stall that was reported before the session opened
       if (options.name() == null) {

@@ -1,7 +1,6 @@
 package io.hotpair.engine.kernel.client;
 
 import io.hotpair.engine.kernel.model.Limit;
-import io.hotpair.engine.kernel.state.AnswerBuffers;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.agrona.DirectBuffer;

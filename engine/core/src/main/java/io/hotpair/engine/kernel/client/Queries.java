@@ -2,7 +2,6 @@ package io.hotpair.engine.kernel.client;
 
 import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.model.PositionRequest;
-import io.hotpair.engine.kernel.state.AnswerBuffers;
 import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -41,6 +41,9 @@ public interface SessionPort extends ClusterPort {
   /** Acknowledges all answers up to a client sequence, and names the node that answered first. */
   boolean acknowledge(long sessionId, long clientSequence, int nodeId);
 
+  /** Like {@link #acknowledge}, for all sessions on the stream, up to a record. */
+  boolean acknowledgeStream(long sessionId, long sequence, int nodeId);
+
   /**
    * Sends a query that needs a state of at least the given sequence number. It asks for a position
    * unless {@code wanted} is null.
@@ -74,4 +77,7 @@ public interface SessionPort extends ClusterPort {
 
   /** Returns the limit that this session shares with the others on its stream. */
   SendLimit sendLimit();
+
+  /** Returns the acknowledgements that this session shares with the others on its stream. */
+  StreamAcks streamAcks();
 }

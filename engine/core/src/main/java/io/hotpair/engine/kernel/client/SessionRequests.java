@@ -4,6 +4,7 @@ import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.Generations;
 import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.model.RulesFeature;
+import io.hotpair.engine.kernel.state.BlockPool;
 import io.hotpair.engine.kernel.state.OperationChecksums;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.journal.sbe.QueryEncoder;
@@ -39,9 +40,10 @@ public final class SessionRequests {
   private final SessionListener listener;
   private final long sendAgainAfterNs;
   private final Queries queries;
+  private final StreamAcks streamAcks;
   private final LossProbe lossProbe = new LossProbe();
   private final OperationChecksums.Calculator checksum = new OperationChecksums.Calculator();
-  private OperationChecksums checksums = new OperationChecksums(1);
+  private OperationChecksums checksums = new OperationChecksums(1, new BlockPool());
   private final LongConsumer refusePosition;
   private Outbox outbox;
   private ObserverQueries observer;
@@ -68,19 +70,22 @@ public final class SessionRequests {
     queries =
         new Queries(options.capacities().get(Capacity.QUERY_WINDOW), sendAgainAfterNs, this::ask);
     refusePosition = number -> listener.onQueryRefused(number, NO_POSITIONS);
+    streamAcks = port.streamAcks();
     outbox = newOutbox(1);
   }
 
   /** Prepares for requests, once the session's id and the cluster configuration are known. */
-  void start(long sessionId, SessionConfig config) {
+  void start(long sessionId, long clusterId, SessionConfig config) {
     this.sessionId = sessionId;
     maxOperationLength = config.maxOperationLength();
     onRules(config.rules());
     port.prepare(config, options.observerId());
     outbox = newOutbox(config.window());
     // One window is in flight, and the answers to another may wait for the listener.
-    checksums = new OperationChecksums(2 * config.window());
-    answered = new AnswerAckPolicy(options.isOneAnswerEnough() ? config.secondAnswerNs() : 0);
+    checksums = new OperationChecksums(2 * config.window(), new BlockPool());
+    long secondAnswerNs = options.isOneAnswerEnough() ? config.secondAnswerNs() : 0;
+    answered = new AnswerAckPolicy(secondAnswerNs);
+    streamAcks.onSession(clusterId, secondAnswerNs);
     if (options.observerId() != SessionOptions.NO_OBSERVER) {
       observer = new ObserverQueries(options.observerId(), port, sendAgainAfterNs);
     }
@@ -88,6 +93,9 @@ public final class SessionRequests {
 
   /** Handles the rules version that a node has reported at the opening, or after a probe. */
   void onRules(int rules) {
+    if (RulesFeature.STREAMS_ARE_ACKNOWLEDGED.isIn(rules)) {
+      streamAcks.onSupported();
+    }
     hasPositions |= RulesFeature.QUERIES_HAVE_POSITIONS.isIn(rules);
     if (!hasPositions) {
       queries.removeThoseWithPosition(refusePosition);
@@ -170,6 +178,10 @@ public final class SessionRequests {
 
   /** Acknowledges the answers received so far, so that a second node need not send them. */
   void acknowledge(boolean isOffering, long nowNs) {
+    if (streamAcks.isInCharge()) {
+      streamAcks.acknowledge(port, sessionId, isOffering, nowNs);
+      return;
+    }
     long upTo = outbox.answered();
     if (answered.isDue(upTo, isOffering, nowNs) && port.acknowledge(sessionId, upTo, firstNodeId)) {
       answered.onAcknowledged(upTo, nowNs);
@@ -214,6 +226,7 @@ public final class SessionRequests {
     boolean isFirst = outbox.onAnswer(reply, nowNs);
     if (isFirst) {
       firstNodeId = reply.nodeId;
+      streamAcks.onAnswer(reply.sequence, reply.nodeId, nowNs);
       lossProbe.onAnswer(reply.number, nowNs);
     } else {
       secondAnswers++;

@@ -89,7 +89,10 @@ public enum RulesFeature {
   LOSSES_ARE_REPORTED(11),
 
   /** The first rules version in which a node compares a replay with its stored digests (S9). */
-  REPLAYS_ARE_COMPARED(11);
+  REPLAYS_ARE_COMPARED(11),
+
+  /** The first rules version in which every node reads one acknowledgement for a whole stream. */
+  STREAMS_ARE_ACKNOWLEDGED(11);
 
   private final int since;
 

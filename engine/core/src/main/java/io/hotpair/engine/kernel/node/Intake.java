@@ -67,4 +67,9 @@ public final class Intake {
     ingress.noteAlive(sessionId);
     egress.onAnswered(sessionId, clientSequence, byNodeId == protocol.self().nodeId());
   }
+
+  /** Like {@link #onAnswered}, for all sessions at one address, up to a record. */
+  public void onStreamAnswered(long sessionId, long sequence, int byNodeId) {
+    egress.onStreamAnswered(sessionId, sequence, byNodeId == protocol.self().nodeId());
+  }
 }

@@ -1,14 +1,15 @@
 package io.hotpair.engine.kernel.state;
 
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.zip.CRC32;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The checksums of a session name's latest operations. They show whether a repeat is the operation
- * that was applied under its number (G2). A checksum outlasts its cached answer. The table
- * allocates only while it grows. Not thread-safe.
+ * that was applied under its number (G2). A checksum outlasts its cached answer. The table takes
+ * blocks from its pool only while it grows. Not thread-safe.
  */
 public final class OperationChecksums {
   /** Stands for a checksum that is not known. Checksums are unsigned 32-bit numbers. */
@@ -20,8 +21,14 @@ public final class OperationChecksums {
   /** A node's table must fit in one message. Changing this needs a new rules version. */
   private static final int MAX_REPLICATED = 1 << 16;
 
+  private static final int PAGE_VALUES = BlockPool.BLOCK_LENGTH / Integer.BYTES;
+
   private final int capacity;
-  private int[] values = new int[1];
+  private final BlockPool pool;
+
+  /** An element is {@link BlockPool#NONE} until one of its values is used. */
+  private final int[] pages;
+
   private long first = 1;
   private long end = 1;
 
@@ -42,23 +49,29 @@ public final class OperationChecksums {
   }
 
   /** Creates a table for the latest {@code capacity} operations, which is a power of two. */
-  public OperationChecksums(int capacity) {
+  public OperationChecksums(int capacity, BlockPool pool) {
     this.capacity = capacity;
+    this.pool = pool;
+    pages = new int[Math.max(1, capacity / PAGE_VALUES)];
   }
 
-  static OperationChecksums ofName(int window) {
-    return new OperationChecksums(Math.min(window, MAX_REPLICATED));
+  static OperationChecksums ofName(int window, BlockPool pool) {
+    return new OperationChecksums(Math.min(window, MAX_REPLICATED), pool);
   }
 
-  /** Returns a name's table for another window, with the latest checksums. */
+  /**
+   * Returns a name's table for another window, with the latest checksums. This one must not be used
+   * again.
+   */
   OperationChecksums withWindow(int window) {
-    OperationChecksums copy = ofName(window);
+    OperationChecksums copy = ofName(window, pool);
     if (copy.capacity == capacity) {
       return this;
     }
     for (long kept = first; kept < end; kept++) {
       copy.add(kept, get(kept));
     }
+    clear();
     return copy;
   }
 
@@ -68,29 +81,46 @@ public final class OperationChecksums {
       first = clientSequence;
     } else if (end - first == capacity) {
       first++;
-    } else if (end - first == values.length) {
-      grow();
     }
-    values[indexOf(clientSequence)] = (int) checksum;
+    int index = indexOf(clientSequence);
+    if (pages[index] == BlockPool.NONE) {
+      pages[index] = pool.take();
+    }
+    pool.chunk(pages[index]).putInt(offsetIn(pages[index], clientSequence), (int) checksum);
     end = clientSequence + 1;
   }
 
-  /** Fills both halves of a new array, so that every client sequence keeps its value. */
-  private void grow() {
-    int[] doubled = new int[2 * values.length];
-    System.arraycopy(values, 0, doubled, 0, values.length);
-    System.arraycopy(values, 0, doubled, values.length, values.length);
-    values = doubled;
+  private int indexOf(long clientSequence) {
+    return ((int) clientSequence & (capacity - 1)) / PAGE_VALUES;
   }
 
-  private int indexOf(long clientSequence) {
-    return (int) clientSequence & (values.length - 1);
+  private static int offsetIn(int page, long clientSequence) {
+    return BlockPool.offset(page) + ((int) clientSequence & (PAGE_VALUES - 1)) * Integer.BYTES;
   }
 
   /** Returns an operation's checksum, or {@link #NONE}. */
   public long get(long clientSequence) {
-    boolean isKept = clientSequence >= first && clientSequence < end;
-    return isKept ? Integer.toUnsignedLong(values[indexOf(clientSequence)]) : NONE;
+    if (clientSequence < first || clientSequence >= end) {
+      return NONE;
+    }
+    int page = pages[indexOf(clientSequence)];
+    return Integer.toUnsignedLong(pool.chunk(page).getInt(offsetIn(page, clientSequence)));
+  }
+
+  /** Forgets all checksums, and returns all memory to the pool. */
+  void clear() {
+    first = end;
+    for (int page : pages) {
+      if (page != BlockPool.NONE) {
+        pool.release(page);
+      }
+    }
+    Arrays.fill(pages, BlockPool.NONE);
+  }
+
+  /** Returns the number of blocks that this table has taken from the pool. */
+  int blocks() {
+    return (int) Arrays.stream(pages).filter(page -> page != BlockPool.NONE).count();
   }
 
   /** Returns the client sequence of the first checksum in {@link #encode}. */
@@ -102,7 +132,7 @@ public final class OperationChecksums {
   public DirectBuffer encode() {
     UnsafeBuffer bytes = new UnsafeBuffer(new byte[(int) (end - first) * Integer.BYTES]);
     for (int i = 0; i < end - first; i++) {
-      bytes.putInt(i * Integer.BYTES, values[indexOf(first + i)], ByteOrder.LITTLE_ENDIAN);
+      bytes.putInt(i * Integer.BYTES, (int) get(first + i), ByteOrder.LITTLE_ENDIAN);
     }
     return bytes;
   }

@@ -4,6 +4,7 @@ import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.journal.record.Checksum;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordLayout;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
@@ -16,6 +17,8 @@ import org.agrona.DirectBuffer;
 final class OutputDigest {
 
   private final Checksum checksum = new Checksum();
+  private ByteBuffer viewed;
+  private ByteBuffer view;
   private boolean isBulk;
   private long value;
 
@@ -26,13 +29,26 @@ final class OutputDigest {
   /** Adds an answer. */
   void add(long sequence, DirectBuffer buffer, int length) {
     if (isBulk) {
-      value =
-          mix(
-              mix(value ^ sequence)
-                  ^ ((long) checksum.of(buffer, 0, length) << Integer.SIZE | length));
+      long payload = (long) checksumOf(buffer, length) << Integer.SIZE | length;
+      value = mix(mix(value ^ sequence) ^ payload);
     } else {
       addByWords(sequence, buffer, length);
     }
+  }
+
+  /** The answers' memory is replaced only when it grows. A view of it saves a copy. */
+  @SuppressWarnings("ReferenceEquality")
+  private int checksumOf(DirectBuffer buffer, int length) {
+    ByteBuffer memory = buffer.byteBuffer();
+    if (memory == null) {
+      return checksum.of(buffer, 0, length);
+    }
+    if (memory != viewed) {
+      viewed = memory;
+      view = memory.duplicate();
+    }
+    int start = buffer.wrapAdjustment();
+    return checksum.of(view.limit(start + Math.max(0, length)).position(start));
   }
 
   private void addByWords(long sequence, DirectBuffer buffer, int length) {

@@ -45,6 +45,7 @@ public final class OutputStreams implements Outputs {
   private final ServiceBuffer payload = ServiceBuffer.forOutputs();
   private final byte[] bytes = payload.content().byteArray();
   private final OutputRecord record = new OutputRecord();
+  private int ownerIndex;
   private boolean isEnabled;
   private long position;
   private long epoch;
@@ -168,17 +169,17 @@ public final class OutputStreams implements Outputs {
     if (isDeclared(streamId)) {
       return publicRows[(int) ~streamId];
     }
-    int row = owners.find(streamId);
+    ownerIndex = owners.find(streamId);
     for (int column = 0; column < COLUMNS; column++) {
-      ownerRow[column] = owners.get(row, column);
+      ownerRow[column] = owners.get(ownerIndex, column);
     }
     return ownerRow;
   }
 
+  /** Stores the row that {@link #rowOf} has returned last. */
   private void store(long streamId, long[] values) {
     if (!isDeclared(streamId)) {
-      int row = owners.find(streamId);
-      row = row == LongTable.NONE ? owners.add(streamId) : row;
+      int row = ownerIndex == LongTable.NONE ? owners.add(streamId) : ownerIndex;
       for (int column = 0; column < COLUMNS; column++) {
         owners.set(row, column, values[column]);
       }

@@ -18,9 +18,12 @@ import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.sbe.SessionOpenedDecoder;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Everything that committed records change: the service, its sessions, cached answers and timers.
@@ -43,6 +46,7 @@ public final class ReplicatedState implements ServiceContext {
   private final SessionNames names;
   private final ServiceSessions senders;
   private final OperationChecksums.Calculator checksum = new OperationChecksums.Calculator();
+  private final BlockPool cacheMemory = new BlockPool();
   private final ReplyBudget replies;
   private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
 
@@ -125,6 +129,17 @@ public final class ReplicatedState implements ServiceContext {
   /** Reports the service's reads outside its input, as {@link ServiceInput#watch} does. */
   public void watchReads(Consumer<String> listener) {
     calls.watchReads(listener);
+  }
+
+  /** Sets the source of the memory for cached answers, which is the heap by default. */
+  public void cacheAnswersIn(IntFunction<UnsafeBuffer> allocator) {
+    cacheMemory.allocateWith(allocator);
+  }
+
+  /** Returns how many blocks of that memory neither a session nor a name has, which must be 0. */
+  public int leakedBlocks() {
+    Stream<Session> owners = Stream.concat(sessions.values().stream(), nameHolders().stream());
+    return cacheMemory.usedBlocks() - owners.distinct().mapToInt(Session::blocks).sum();
   }
 
   /** Sets the source of the calls that {@link #apply} skips. It is asked before each call. */
@@ -253,9 +268,7 @@ public final class ReplicatedState implements ServiceContext {
     if (session.cachesReplies()) {
       replies.put(session.replies(), clientSequence, sequence, bytes, length);
     }
-    // The checksum needs an array, which the cache has just made of a short answer.
-    boolean isCopied = session.cachesReplies() && length >= 0 && length <= ReplyCache.SHORT;
-    digest.add(sequence, isCopied ? session.replies().buffer(clientSequence) : bytes, length);
+    digest.add(sequence, bytes, length);
     if (session.checksums() != null && RulesFeature.SENDERS_ARE_KNOWN.isIn(rules)) {
       long ofOperation = checksum.of(operation.buffer(), operation.offset(), operation.length());
       session.checksums().add(clientSequence, ofOperation);
@@ -318,8 +331,8 @@ public final class ReplicatedState implements ServiceContext {
   private void open(long sessionId, int streamId, String channel, int stated, long timestampNs) {
     Session session = sessions.get(sessionId);
     if (session == null) {
-      session =
-          new Session(sessionId, streamId, channel, stated == WindowField.ABSENT ? window : stated);
+      int own = stated == WindowField.ABSENT ? window : stated;
+      session = new Session(sessionId, streamId, channel, own, cacheMemory);
       sessions.put(sessionId, session);
       replies.onCachesChanged();
       calls.onSessionOpen(sessionId, timestampNs);
@@ -389,6 +402,7 @@ public final class ReplicatedState implements ServiceContext {
       replies.onCachesChanged();
       senders.onClosed(session, timestampNs, reason);
       output.onClosed(session);
+      session.onClosed();
       senders.finishClosing(timestampNs);
     }
   }
@@ -503,7 +517,8 @@ public final class ReplicatedState implements ServiceContext {
   public void readSnapshot(SnapshotInput snapshot) {
     clear();
     StateSnapshotReader reader =
-        new StateSnapshotReader(sessions, names, timers, digest, closed, outputs, window);
+        new StateSnapshotReader(
+            sessions, names, timers, digest, closed, outputs, window, cacheMemory);
     useRules(reader.read(snapshot));
     calls.readSnapshot(snapshot);
   }
@@ -512,6 +527,7 @@ public final class ReplicatedState implements ServiceContext {
     lastSender = null;
     sessions.clear();
     names.clear();
+    cacheMemory.reset();
     replies.onCachesChanged();
     timers.clear();
     closed.clear();

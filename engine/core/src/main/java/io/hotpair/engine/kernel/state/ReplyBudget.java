@@ -26,7 +26,7 @@ final class ReplyBudget {
   private final Iterable<Session> sessions;
   private final SessionNames names;
   private final Limit total;
-  private final AnswerBuffers buffers;
+  private final Limit perCache;
 
   /** All caches in no particular order, or none if they must be counted again. */
   private final List<ReplyCache> caches = new ArrayList<>();
@@ -38,7 +38,7 @@ final class ReplyBudget {
     this.sessions = sessions;
     this.names = names;
     total = capacities.get(Capacity.REPLY_BUDGET_BYTES);
-    buffers = new AnswerBuffers(capacities.get(Capacity.REPLY_CACHE_BYTES));
+    perCache = capacities.get(Capacity.REPLY_CACHE_BYTES);
   }
 
   /** Sets whether the bound applies. */
@@ -65,7 +65,7 @@ final class ReplyBudget {
         ReplyCache.ENTRY_BYTES
             + Math.min(Math.max(0, length), ReplicatedService.MAX_ANSWER_LENGTH));
     bytes -= cache.size();
-    cache.put(clientSequence, sequence, answer, length, buffers);
+    cache.put(clientSequence, sequence, answer, length, perCache);
     bytes += cache.size();
   }
 
@@ -86,7 +86,7 @@ final class ReplyBudget {
       // The target is at least the sum of the shares, so there is such a cache.
       ReplyCache cache = leastRecentlyUsedAbove(share);
       bytes -= cache.size();
-      cache.trimTo(Math.max(share, target - bytes), buffers);
+      cache.trimTo(Math.max(share, target - bytes));
       bytes += cache.size();
     }
   }

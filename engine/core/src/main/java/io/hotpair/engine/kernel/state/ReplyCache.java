@@ -1,10 +1,11 @@
 package io.hotpair.engine.kernel.state;
 
+import static io.hotpair.engine.kernel.state.BlockPool.NONE;
+
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.service.ReplicatedService;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Objects;
-import java.util.stream.LongStream;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -17,9 +18,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * are long, the oldest are evicted sooner, and {@link ReplyBudget} bounds all caches together. An
  * answer that cannot be sent is replaced by an error text.
  *
- * <p>The cache grows by one small page at a time, because most clients send few operations, and
- * because a thousand caches must not pause the node when they grow together. It stops allocating
- * once its buffers are large enough. Used only on the apply thread.
+ * <p>The cache grows by one block of a {@link BlockPool} at a time, because most clients send few
+ * operations. Its owner must {@link #clear} it in the end. Used only on the apply thread.
  */
 public final class ReplyCache {
   /** The text that a client receives instead of an evicted answer. */
@@ -28,55 +28,44 @@ public final class ReplyCache {
   /** What an entry adds to {@link #size} besides its answer. Empty answers take memory too. */
   static final int ENTRY_BYTES = 64;
 
-  private static final int PAGE_SHIFT = 6;
-  private static final int PAGE_SLOTS = 1 << PAGE_SHIFT;
+  // A slot, which is empty if its client sequence is 0. A page is a block of consecutive slots.
+  private static final int CLIENT_SEQUENCE = 0;
+  private static final int SEQUENCE = 8;
+  private static final int ADDRESS = 16;
+  private static final int LENGTH = 24;
+  private static final int IS_REFUSAL = 28;
+  private static final int SLOT_LENGTH = 32;
+  private static final int PAGE_SLOTS = BlockPool.BLOCK_LENGTH / SLOT_LENGTH;
+  private static final int PAGE_SHIFT = Integer.numberOfTrailingZeros(PAGE_SLOTS);
 
-  /** Answers up to this length share one array, which is faster than a buffer for each. */
-  public static final int SHORT = 64;
-
-  /** Consecutive slots of the window. A slot is empty if its client sequence is 0. */
-  private static final class Page {
-    final long[] clientSequences;
-    final long[] sequences;
-    final int[] lengths;
-    final boolean[] isRefusal;
-    final byte[] shortAnswers;
-
-    /** The longer answers. An element is null if its answer is short. */
-    final UnsafeBuffer[] answers;
-
-    int count;
-
-    Page(int slots) {
-      clientSequences = new long[slots];
-      sequences = new long[slots];
-      lengths = new int[slots];
-      isRefusal = new boolean[slots];
-      answers = new UnsafeBuffer[slots];
-      shortAnswers = new byte[slots * SHORT];
-    }
-  }
-
-  private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
+  private final BlockPool pool;
+  private final AnswerBytes answers;
   private final int window;
   private final int slotMask;
 
-  /** An element is null until one of its slots is used. */
-  private final Page[] pages;
+  /** An element is {@link BlockPool#NONE} until one of its slots is used. */
+  private final int[] pages;
 
+  /** The page of the newest answer, or none. With many sessions, {@link #pages} is a cache miss. */
+  private int newestPage = NONE;
+
+  private long newestRefusal;
   private long oldest = 1;
   private long newest;
+  private long lastSequence;
   private int count;
   private long bytes;
 
   /** Creates a cache that holds {@code window} answers. The window must be a power of two. */
-  public ReplyCache(int window) {
+  ReplyCache(int window, BlockPool pool) {
     if (!BitUtil.isPowerOfTwo(window)) {
       throw new IllegalArgumentException("the session window must be a power of two: " + window);
     }
     this.window = window;
+    this.pool = pool;
+    answers = new AnswerBytes(pool);
     slotMask = Math.min(window, PAGE_SLOTS) - 1;
-    pages = new Page[Math.max(1, window >> PAGE_SHIFT)];
+    pages = new int[Math.max(1, window >> PAGE_SHIFT)];
   }
 
   /**
@@ -86,33 +75,44 @@ public final class ReplyCache {
     if (other == window) {
       return this;
     }
-    ReplyCache copy = new ReplyCache(other);
-    AnswerBuffers buffers = new AnswerBuffers();
+    ReplyCache copy = new ReplyCache(other, pool);
     for (long kept : keptSorted()) {
       if (kept > newest - other) {
-        copy.keep(kept, sequence(kept), buffer(kept), length(kept), isRefusal(kept), buffers);
+        copy.add(kept, sequence(kept), buffer(kept), length(kept), isRefusal(kept));
       }
     }
+    clear();
     return copy;
   }
 
-  private int pageOf(long clientSequence) {
+  private int indexOf(long clientSequence) {
     return (int) (clientSequence >> PAGE_SHIFT) & (pages.length - 1);
   }
 
-  private int slotOf(long clientSequence) {
-    return (int) clientSequence & slotMask;
+  /** Returns a slot's offset in its page's chunk. A slot's own number serves as well. */
+  private int slotIn(int page, long clientSequence) {
+    return BlockPool.offset(page) + ((int) clientSequence & slotMask) * SLOT_LENGTH;
+  }
+
+  private long getLong(int page, long clientSequence, int field) {
+    return pool.chunk(page).getLong(slotIn(page, clientSequence) + field);
+  }
+
+  private int getInt(long clientSequence, int field) {
+    int page = pages[indexOf(clientSequence)];
+    return pool.chunk(page).getInt(slotIn(page, clientSequence) + field);
   }
 
   /**
    * Caches an operation's answer, which starts at index 0 of the buffer. This evicts the answer
    * whose client sequence is lower by one session window. The length is negative if the service has
    * returned an impossible one.
+   *
+   * @param maxBytes the total length of the answers, beyond which the oldest are evicted.
    */
-  void put(
-      long clientSequence, long sequence, DirectBuffer buffer, int length, AnswerBuffers buffers) {
+  void put(long clientSequence, long sequence, DirectBuffer buffer, int length, Limit maxBytes) {
     if (length >= 0 && length <= ReplicatedService.MAX_ANSWER_LENGTH) {
-      keep(clientSequence, sequence, buffer, length, false, buffers);
+      keep(clientSequence, sequence, buffer, length, false, maxBytes);
     } else {
       // These texts are replicated state, so they must be the same in every release.
       String why =
@@ -123,7 +123,7 @@ public final class ReplyCache {
                   + " bytes, a client can be given "
                   + ReplicatedService.MAX_ANSWER_LENGTH;
       byte[] text = why.getBytes(StandardCharsets.UTF_8);
-      keep(clientSequence, sequence, new UnsafeBuffer(text), text.length, true, buffers);
+      keep(clientSequence, sequence, new UnsafeBuffer(text), text.length, true, maxBytes);
     }
   }
 
@@ -134,85 +134,112 @@ public final class ReplyCache {
       DirectBuffer buffer,
       int length,
       boolean isRefused,
-      AnswerBuffers buffers) {
+      Limit maxBytes) {
+    add(clientSequence, sequence, buffer, length, isRefused);
+    while (oldest < newest && maxBytes.isExceededBy(bytes)) {
+      evictOldest();
+    }
+  }
+
+  private void add(
+      long clientSequence, long sequence, DirectBuffer buffer, int length, boolean isRefused) {
     assert clientSequence > newest : "answers are cached in order";
     assert length >= 0 && length <= ReplicatedService.MAX_ANSWER_LENGTH
         : "a cached answer can be sent";
-    Page page = pages[pageOf(clientSequence)];
-    if (page == null) {
-      page = new Page(slotMask + 1);
-      pages[pageOf(clientSequence)] = page;
+    if (newestPage == NONE || (clientSequence ^ newest) >= PAGE_SLOTS) {
+      int index = indexOf(clientSequence);
+      pages[index] = pages[index] == NONE ? newPage() : pages[index];
+      newestPage = pages[index];
     }
-    int slot = slotOf(clientSequence);
-    if (length <= SHORT) {
-      releaseBuffer(page, slot, buffers);
-      buffer.getBytes(0, page.shortAnswers, slot * SHORT, length);
-    } else {
-      page.answers[slot] = buffers.exchange(page.answers[slot], length);
-      page.answers[slot].putBytes(0, buffer, 0, length);
-    }
-    bytes += length - page.lengths[slot];
-    page.lengths[slot] = length;
-    page.isRefusal[slot] = isRefused;
-    page.sequences[slot] = sequence;
-    if (page.clientSequences[slot] == 0) {
-      page.count++;
-      count++;
-    }
-    page.clientSequences[slot] = clientSequence;
+    UnsafeBuffer chunk = pool.chunk(newestPage);
+    int slot = slotIn(newestPage, clientSequence);
+    evict(chunk, slot);
+    chunk.putLong(slot + ADDRESS, answers.add(buffer, length));
+    chunk.putLong(slot + CLIENT_SEQUENCE, clientSequence);
+    chunk.putLong(slot + SEQUENCE, sequence);
+    chunk.putInt(slot + LENGTH, length);
+    chunk.putInt(slot + IS_REFUSAL, isRefused ? 1 : 0);
+    count++;
+    bytes += length;
     newest = clientSequence;
+    newestRefusal = Math.max(newestRefusal, isRefused ? clientSequence : 0);
+    lastSequence = sequence;
     oldest = Math.max(oldest, clientSequence - window + 1);
-    while (oldest < newest && buffers.cacheBytes().isExceededBy(bytes)) {
-      evictOldest(buffers);
+  }
+
+  private int newPage() {
+    int page = pool.take();
+    for (int slot = 0; slot <= slotMask; slot++) {
+      pool.chunk(page).putLong(slotIn(page, slot) + CLIENT_SEQUENCE, 0);
     }
+    return page;
   }
 
   /** Evicts the oldest answers, or all of them, until {@link #size} is at most the given size. */
-  void trimTo(long size, AnswerBuffers buffers) {
+  void trimTo(long size) {
     while (size() > size && oldest < newest) {
-      evictOldest(buffers);
+      evictOldest();
     }
-    boolean isEmptied = size() > size;
-    for (int i = 0; i < pages.length; i++) {
-      for (int slot = 0; isEmptied && pages[i] != null && slot <= slotMask; slot++) {
-        evict(pages[i], slot, buffers);
-      }
-      // With a large window, the empty slots could take more memory than the answers.
-      if (pages[i] != null && pages[i].count == 0) {
-        pages[i] = null;
-      }
+    if (size() > size) {
+      clear();
     }
   }
 
-  private void evictOldest(AnswerBuffers buffers) {
+  /** Evicts all answers, and returns all memory to the pool. */
+  void clear() {
+    for (int index = 0; index < pages.length; index++) {
+      int page = pages[index];
+      for (int slot = 0; page != NONE && slot <= slotMask; slot++) {
+        evict(pool.chunk(page), slotIn(page, slot));
+      }
+      releaseIfEmpty(index);
+    }
+    answers.seal();
+  }
+
+  private void evictOldest() {
+    int index = indexOf(oldest);
     if (contains(oldest)) {
-      evict(pages[pageOf(oldest)], slotOf(oldest), buffers);
+      evict(pool.chunk(pages[index]), slotIn(pages[index], oldest));
     }
     oldest++;
-  }
-
-  private void evict(Page page, int slot, AnswerBuffers buffers) {
-    if (page.clientSequences[slot] != 0) {
-      page.count--;
-      count--;
-      bytes -= page.lengths[slot];
-      page.lengths[slot] = 0;
-      page.clientSequences[slot] = 0;
-      assert count >= 0 && bytes >= 0 && page.count >= 0 : "an answer is evicted once";
-      releaseBuffer(page, slot, buffers);
+    if ((oldest & slotMask) == 0) {
+      releaseIfEmpty(index); // with a large window, empty slots could outweigh the answers
     }
   }
 
-  private static void releaseBuffer(Page page, int slot, AnswerBuffers buffers) {
-    if (page.answers[slot] != null) {
-      buffers.release(page.answers[slot]);
-      page.answers[slot] = null;
+  private void evict(UnsafeBuffer chunk, int slot) {
+    if (chunk.getLong(slot + CLIENT_SEQUENCE) != 0) {
+      int length = chunk.getInt(slot + LENGTH);
+      answers.remove(chunk.getLong(slot + ADDRESS), length);
+      chunk.putLong(slot + CLIENT_SEQUENCE, 0);
+      count--;
+      bytes -= length;
+      assert count >= 0 && bytes >= 0 : "an answer is evicted once";
+    }
+  }
+
+  private void releaseIfEmpty(int index) {
+    int page = pages[index];
+    boolean isEmpty = page != NONE;
+    for (int slot = 0; isEmpty && slot <= slotMask; slot++) {
+      isEmpty = getLong(page, slot, CLIENT_SEQUENCE) == 0;
+    }
+    if (isEmpty) {
+      pool.release(page);
+      pages[index] = NONE;
+      newestPage = NONE;
     }
   }
 
   /** Returns the bytes that this cache takes of the {@link ReplyBudget}. */
   long size() {
     return bytes + (long) count * ENTRY_BYTES;
+  }
+
+  /** Returns the number of blocks that this cache has taken from the pool. */
+  int blocks() {
+    return answers.blocks() + (int) Arrays.stream(pages).filter(page -> page != NONE).count();
   }
 
   /** Returns the client sequence of the latest answer, or 0. */
@@ -222,52 +249,54 @@ public final class ReplyCache {
 
   /** Returns the record sequence of the latest answer. The cache must not be empty. */
   long lastSequence() {
-    return sequence(newest);
+    return lastSequence;
   }
 
   /** Returns whether an operation's answer is still cached. */
   public boolean contains(long clientSequence) {
-    Page page = pages[pageOf(clientSequence)];
+    int page = pages[indexOf(clientSequence)];
     return clientSequence > 0
-        && page != null
-        && page.clientSequences[slotOf(clientSequence)] == clientSequence;
+        && page != NONE
+        && getLong(page, clientSequence, CLIENT_SEQUENCE) == clientSequence;
   }
 
   /** Returns whether a cached entry holds a UTF-8 error text instead of the service's answer. */
   public boolean isRefusal(long clientSequence) {
-    return contains(clientSequence)
-        && pages[pageOf(clientSequence)].isRefusal[slotOf(clientSequence)];
+    return clientSequence <= newestRefusal
+        && contains(clientSequence)
+        && getInt(clientSequence, IS_REFUSAL) != 0;
   }
 
   /** Returns the record sequence of an operation whose answer is cached. */
   public long sequence(long clientSequence) {
-    return pages[pageOf(clientSequence)].sequences[slotOf(clientSequence)];
+    return getLong(pages[indexOf(clientSequence)], clientSequence, SEQUENCE);
   }
 
-  /** Returns the buffer that holds a cached answer at index 0, until the next call. */
+  /** Returns a buffer with a cached answer at index 0, until the next call on any cache. */
   public DirectBuffer buffer(long clientSequence) {
     assert contains(clientSequence) : "the slot may hold another answer";
-    Page page = pages[pageOf(clientSequence)];
-    int slot = slotOf(clientSequence);
-    if (page.answers[slot] != null) {
-      return page.answers[slot];
-    }
-    view.wrap(page.shortAnswers, slot * SHORT, SHORT);
-    return view;
+    long address = getLong(pages[indexOf(clientSequence)], clientSequence, ADDRESS);
+    return answers.get(address, length(clientSequence));
   }
 
   /** Returns the length of a cached answer. */
   public int length(long clientSequence) {
-    return pages[pageOf(clientSequence)].lengths[slotOf(clientSequence)];
+    return getInt(clientSequence, LENGTH);
   }
 
   /** Returns the client sequences of all cached answers, in ascending order. */
   long[] keptSorted() {
-    return Arrays.stream(pages)
-        .filter(Objects::nonNull)
-        .flatMapToLong(page -> LongStream.of(page.clientSequences))
-        .filter(kept -> kept > 0)
-        .sorted()
-        .toArray();
+    long[] kept = new long[count];
+    int found = 0;
+    for (int page : pages) {
+      for (int slot = 0; page != NONE && slot <= slotMask; slot++) {
+        long clientSequence = getLong(page, slot, CLIENT_SEQUENCE);
+        if (clientSequence != 0) {
+          kept[found++] = clientSequence;
+        }
+      }
+    }
+    Arrays.sort(kept);
+    return kept;
   }
 }

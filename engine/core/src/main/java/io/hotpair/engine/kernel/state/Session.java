@@ -14,6 +14,7 @@ public final class Session {
   private final int responseStreamId;
   private final String responseChannel;
   private final String clientKey;
+  private final BlockPool pool;
   private String name = "";
   private int window;
   private ReplyCache replies;
@@ -44,15 +45,18 @@ public final class Session {
    * @param responseChannel the client's address. It is empty for an in-process client. For a link,
    *     it names the source component and stream.
    * @param window the session window, a power of two.
+   * @param pool the memory for the cached answers and checksums.
    */
-  public Session(long id, int responseStreamId, String responseChannel, int window) {
+  public Session(
+      long id, int responseStreamId, String responseChannel, int window, BlockPool pool) {
+    this.pool = pool;
     this.id = id;
     this.responseStreamId = responseStreamId;
     this.responseChannel = responseChannel;
     int keyAt = responseChannel.lastIndexOf(KEY_PARAMETER);
     clientKey = keyAt < 0 ? "" : responseChannel.substring(keyAt + KEY_PARAMETER.length());
     this.window = window;
-    replies = new ReplyCache(isRemote() ? window : 1);
+    replies = new ReplyCache(isRemote() ? window : 1, pool);
   }
 
   /** Returns how many unanswered operations the client may have. As many answers are cached. */
@@ -72,12 +76,23 @@ public final class Session {
     lastClientSequence = clientSequence;
   }
 
-  /**
-   * Attaches this session to a name. The session inherits the name's client sequence, cached
-   * answers and checksums.
-   */
-  void takeName(String value, long lastApplied, ReplyCache cached, OperationChecksums ofName) {
+  /** Attaches this session to a name that has no cached answers or checksums yet. */
+  void takeName(String value, long lastApplied) {
+    attach(
+        value, lastApplied, new ReplyCache(window, pool), OperationChecksums.ofName(window, pool));
+  }
+
+  /** Fences a name's holder, and inherits its client sequence, cached answers and checksums. */
+  void takeNameFrom(Session earlier) {
+    attach(earlier.name, earlier.lastClientSequence, earlier.replies, earlier.checksums);
+    firstGeneration = earlier.firstGeneration;
+    earlier.detach(Naming.FENCED);
+  }
+
+  private void attach(
+      String value, long lastApplied, ReplyCache cached, OperationChecksums ofName) {
     assert !hasLostName() : "a session that has lost its name takes no other";
+    clearCaches();
     name = value;
     checksums = ofName;
     naming = Naming.NAMED;
@@ -91,10 +106,34 @@ public final class Session {
    * name's next holder uses the same client sequences for different operations.
    */
   void loseName(Naming how) {
+    clearCaches();
+    detach(how);
+  }
+
+  private void detach(Naming how) {
     assert how == Naming.FENCED || how == Naming.RELEASED : "a lost name stays lost";
     naming = how;
-    replies = new ReplyCache(1);
+    replies = new ReplyCache(1, pool);
     checksums = null;
+  }
+
+  /** Notes that the session has closed. A name keeps its last holder's caches. */
+  void onClosed() {
+    if (naming != Naming.NAMED) {
+      clearCaches();
+    }
+  }
+
+  private void clearCaches() {
+    replies.clear();
+    if (checksums != null) {
+      checksums.clear();
+    }
+  }
+
+  /** Returns the number of blocks that the caches have taken from the pool. */
+  int blocks() {
+    return replies.blocks() + (checksums == null ? 0 : checksums.blocks());
   }
 
   /** Returns the name that this session has or had, or an empty string. */

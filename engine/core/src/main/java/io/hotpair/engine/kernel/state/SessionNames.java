@@ -84,15 +84,13 @@ final class SessionNames {
       return refused(name, whyFull(session.clientKey()));
     }
     if (entry == null) {
-      int window = session.window();
-      session.takeName(name, 0, new ReplyCache(window), OperationChecksums.ofName(window));
+      session.takeName(name, 0);
       // Snapshots of rules version 6 cannot store it.
       session.firstGeneration(Generations.isSequence(generation) ? 0 : generation);
     } else {
       Session earlier = entry.session();
-      session.takeName(name, earlier.lastClientSequence(), earlier.replies(), earlier.checksums());
-      session.firstGeneration(earlier.firstGeneration());
-      detach(earlier, Naming.FENCED);
+      session.takeNameFrom(earlier);
+      onNameLost(earlier);
       output.onNameLost(earlier);
     }
     assert entry == null || generation > entry.generation() : "generations only rise";
@@ -105,12 +103,12 @@ final class SessionNames {
   private NameReply release(Entry entry) {
     assert entry.session().naming() == Naming.NAMED : "only the holder releases a name";
     entries.remove(entry.name());
-    detach(entry.session(), Naming.RELEASED);
+    entry.session().loseName(Naming.RELEASED);
+    onNameLost(entry.session());
     return NameReply.ended(entry.session());
   }
 
-  private void detach(Session session, Naming how) {
-    session.loseName(how);
+  private void onNameLost(Session session) {
     if (!areFormerNamesKept) {
       session.formerName("");
     }

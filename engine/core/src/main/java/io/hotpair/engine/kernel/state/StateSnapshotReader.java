@@ -1,5 +1,8 @@
 package io.hotpair.engine.kernel.state;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.sbe.ClosedSessionsDecoder;
 import io.hotpair.engine.kernel.state.sbe.EndingSessionDecoder;
@@ -31,6 +34,7 @@ final class StateSnapshotReader {
   private final OutputDigest outputs;
   private final ClosedSessions closed;
   private final OutputStreams streams;
+  private final BlockPool pool;
   private final MessageHeaderDecoder header = new MessageHeaderDecoder();
   private final SessionStateDecoder sessionState = new SessionStateDecoder();
   private final ReplyStateDecoder replyState = new ReplyStateDecoder();
@@ -47,7 +51,7 @@ final class StateSnapshotReader {
   private final SessionWindowDecoder sessionWindow = new SessionWindowDecoder();
   private final StateEndDecoder stateEnd = new StateEndDecoder();
   private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
-  private final AnswerBuffers buffers = new AnswerBuffers();
+  private final Limit cacheBytes = Capacities.PRODUCTION.get(Capacity.REPLY_CACHE_BYTES);
   private Session session;
   private int repliesLeft;
 
@@ -63,7 +67,9 @@ final class StateSnapshotReader {
       OutputDigest outputs,
       ClosedSessions closed,
       OutputStreams streams,
-      int window) {
+      int window,
+      BlockPool pool) {
+    this.pool = pool;
     this.window = window;
     this.sessions = sessions;
     this.names = names;
@@ -133,10 +139,10 @@ final class StateSnapshotReader {
     String channel = sessionState.responseChannel();
     if (LinkSession.isLink(id)) {
       int end = channel.lastIndexOf(StateSnapshotWriter.LINK_EPOCH);
-      session = new Session(id, streamId, channel.substring(0, end), window);
+      session = new Session(id, streamId, channel.substring(0, end), window, pool);
       session.linkEpoch(LinkSession.storedEpoch(channel));
     } else {
-      session = new Session(id, streamId, channel, window);
+      session = new Session(id, streamId, channel, window, pool);
     }
     session.onApplied(last);
     sessions.put(id, session);
@@ -156,17 +162,13 @@ final class StateSnapshotReader {
     nameState.wrap(buffer, body, header.blockLength(), header.version());
     repliesLeft = nameState.replies();
     long id = nameState.sessionId();
-    session = id == 0 ? new Session(0, 0, "", window) : openSession(id);
+    session = id == 0 ? new Session(0, 0, "", window, pool) : openSession(id);
     if (session.hasLostName()) {
       throw new IllegalArgumentException("session " + id + " has a name, but has also lost it");
     }
     requireText("a session name", nameState.nameLength(), frameLength);
     String name = nameState.name();
-    session.takeName(
-        name,
-        nameState.lastClientSequence(),
-        new ReplyCache(window),
-        OperationChecksums.ofName(window));
+    session.takeName(name, nameState.lastClientSequence());
     requireText("the key of a session name", nameState.clientKeyLength(), frameLength);
     names.restore(
         new SessionNames.Entry(
@@ -237,9 +239,9 @@ final class StateSnapshotReader {
       throw new IllegalArgumentException("a cached refusal is too long");
     }
     if (isRefusal) {
-      session.replies().keep(clientSequence, sequence, answer, answer.capacity(), true, buffers);
+      session.replies().keep(clientSequence, sequence, answer, answer.capacity(), true, cacheBytes);
     } else if (session.cachesReplies()) {
-      session.replies().put(clientSequence, sequence, answer, answer.capacity(), buffers);
+      session.replies().put(clientSequence, sequence, answer, answer.capacity(), cacheBytes);
     }
     repliesLeft--;
   }

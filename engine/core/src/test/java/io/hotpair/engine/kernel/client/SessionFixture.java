@@ -52,6 +52,7 @@ abstract class SessionFixture implements SessionListener {
                   case "position", "reach", "answeringCluster" -> 1L;
                   case "answeringSource" -> "node";
                   case "sendLimit" -> new SendLimit();
+                  case "streamAcks" -> new StreamAcks();
                   case "probe" -> probes.add(arguments[1]);
                   default -> null;
                 });

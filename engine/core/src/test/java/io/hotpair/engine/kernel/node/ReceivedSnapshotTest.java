@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -111,6 +112,32 @@ class ReceivedSnapshotTest {
       node.pass(4 * LonePrimary.TURN_NS);
       assertEquals(1, restored);
       assertEquals(LAST, node.node.applied());
+    }
+  }
+
+  /** The restore reuses the cache's memory, so the client could get another session's answer. */
+  @Test
+  void shouldSendNoCachedAnswerDuringARestore() {
+    received = null;
+    isRestoringLater = true;
+    try (LonePrimary node = new LonePrimary(directory, new ScriptedService(), transfers)) {
+      node.open(5);
+      node.pass(LonePrimary.TURN_NS);
+      node.areClientsFull = true;
+      node.offer(5, 1, ScriptedService.operation(8, 0));
+      node.pass(LonePrimary.TURN_NS);
+      node.adopt(new View(2, 2, 1, List.of(new Member(1, 3))));
+      receive(node, new ReceivedSnapshot(LAST));
+      for (int i = 0; i < 4; i++) {
+        node.nowNs += LonePrimary.TURN_NS;
+        node.node.onDuty(node.nowNs);
+      }
+
+      node.areClientsFull = false;
+      node.node.apply();
+
+      assertNotNull(later, "the restore has begun");
+      assertEquals(List.of("SESSION_OPENED 5.0"), node.sent);
     }
   }
 

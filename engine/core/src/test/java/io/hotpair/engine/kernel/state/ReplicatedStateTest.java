@@ -164,8 +164,7 @@ class ReplicatedStateTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      ints = {ReplyCache.SHORT, ReplyCache.SHORT + 1, ReplicatedService.MAX_ANSWER_LENGTH + 1})
+  @ValueSource(ints = {64, 65, ReplicatedService.MAX_ANSWER_LENGTH + 1})
   void shouldIncludeTheLastByteOfAnAnswerInTheDigest(int length) {
     assertNotEquals(digestOfAnswer(length, 1), digestOfAnswer(length, 2));
   }

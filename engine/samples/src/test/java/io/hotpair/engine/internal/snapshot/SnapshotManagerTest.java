@@ -7,7 +7,6 @@ import io.hotpair.engine.flow.FlowKind;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
-import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,6 +29,7 @@ class SnapshotManagerTest {
   private static final long LONG_REST_NS = 9 * SLICE_NS;
 
   private static final int REPLAY_RECORDS = 1000;
+  private static final long INTERVAL_NS = 1_000_000_000;
 
   /** More operations than are replayed in one batch. */
   private static final int OPERATIONS = 70_000;
@@ -39,10 +39,15 @@ class SnapshotManagerTest {
   private SnapshotFixture node;
   private SnapshotManager keeper;
   private long nowNs;
+  private long scheduleNs;
 
   @BeforeEach
   void open() {
     node = new SnapshotFixture(directory, FlowKind.KEY_VALUES);
+    schedule(REPLAY_RECORDS);
+  }
+
+  private void schedule(int replayRecords) {
     Pacer pacer = new Pacer(PERCENT, () -> nowNs += SLICE_NS, rests::add, () -> {});
     Snapshotter snapshotter = node.snapshotter(node.services(), pacer);
     keeper =
@@ -50,10 +55,10 @@ class SnapshotManagerTest {
             snapshotter,
             new Retention(
                 node.store, node.journal(), 9, () -> 1, Pacer.none(), SnapshotEvents.NONE),
-            new SnapshotSchedule(OPERATIONS, 0, 0, REPLAY_RECORDS, 1),
+            new SnapshotSchedule(OPERATIONS, 0, INTERVAL_NS, replayRecords, 1),
             () -> 1,
             SnapshotEvents.NONE,
-            SystemNanoClock.INSTANCE);
+            () -> scheduleNs);
     nowNs = 0; // the constructors' readings of the clock were no work
   }
 
@@ -75,14 +80,29 @@ class SnapshotManagerTest {
     node.append(OPERATIONS - 10);
     keeper.work();
     rests.clear();
-    node.append(OPERATIONS);
+    node.append(1);
+    scheduleNs += INTERVAL_NS;
     keeper.work();
     assertFullShare();
     assertEquals(1, node.store.list().size());
   }
 
   @Test
+  void shouldReplayAndWriteWithoutPausesOnceARestartWouldBeSlow() {
+    node.append(OPERATIONS - 10);
+    keeper.work();
+    rests.clear();
+
+    node.append(REPLAY_RECORDS);
+    keeper.work();
+
+    assertEquals(Set.of(), rests);
+    assertEquals(1, node.store.list().size());
+  }
+
+  @Test
   void shouldReplayWithoutPausesOnceTheSnapshotIsOverdue() {
+    schedule(0);
     node.append(2 * OPERATIONS);
     keeper.work();
     assertFullShare();

@@ -86,8 +86,14 @@ public final class GatewayCommand extends Subcommand {
               ? ""
               : ", status at http://" + Addresses.text(monitor.address()) + "/status";
       printLine("the gateway listens on " + Addresses.text(gateway.address()) + status);
+      boolean mayBlock = IdleMode.of(settings, Setting.IDLE) == IdleMode.WAIT;
       while (!isEnding) {
-        idle.idle(gateway.poll());
+        int work = gateway.poll();
+        if (work == 0 && mayBlock && gateway.awaitWork()) {
+          idle.reset();
+        } else {
+          idle.idle(work);
+        }
       }
       return 0;
     } catch (IOException e) {
@@ -95,7 +101,10 @@ public final class GatewayCommand extends Subcommand {
     }
   }
 
-  /** By default, the thread yields for about a round trip, because no datagram ends a park. */
+  /**
+   * By default, a thread that does not block yields for about a round trip, because no datagram
+   * ends a park.
+   */
   private static IdleStrategy idleStrategy(Settings settings) {
     return settings.getEnum(Setting.IDLE, IdlePolicy.class) == IdlePolicy.AUTO
         ? new BackoffIdleStrategy(0, YIELDS, MIN_PARK_NS, MAX_PARK_NS)

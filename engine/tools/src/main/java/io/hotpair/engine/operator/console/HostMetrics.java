@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 
 /** Converts the status of this host's processes to Prometheus metrics. Not thread-safe. */
@@ -108,6 +109,7 @@ final class HostMetrics {
     number(Metric.NODE_OUTPUTS, of, own, CounterName.OUTPUTS);
     number(Metric.NODE_SUBSCRIBERS, of, own, CounterName.SUBSCRIBERS);
     number(Metric.DISK_FREE, of, own, CounterName.DISK_FREE_BYTES);
+    addSnapshotBacklog(own, of);
     number(Metric.SNAPSHOT_FAILURES, of, own, CounterName.SNAPSHOT_FAILURES);
     number(Metric.SNAPSHOT_FAILING, of, own, CounterName.SNAPSHOT_FAILING);
     number(Metric.STORAGE_TASKS_FAILING, of, own, CounterName.FAILING_STORAGE_TASKS);
@@ -117,6 +119,15 @@ final class HostMetrics {
     seconds(Metric.NODE_WATCHDOG_SILENT, of, own, CounterName.WATCHDOG_SILENT_NS);
     state.links().forEach((name, link) -> addLink(link, of.add("link", name)));
     state.clocks().forEach((id, clock) -> addClock(clock, of.add("peer", "node-" + id)));
+  }
+
+  private void addSnapshotBacklog(NodeStatus own, Labels of) {
+    OptionalLong applied = own.known(CounterName.APPLIED);
+    OptionalLong newest = own.known(CounterName.SNAPSHOT_SEQUENCE);
+    if (applied.isPresent() && newest.isPresent()) {
+      long records = Math.max(0, applied.getAsLong() - newest.getAsLong());
+      metrics.add(Metric.SNAPSHOT_BACKLOG, of, (double) records);
+    }
   }
 
   private void addClock(PeerClock clock, Labels of) {

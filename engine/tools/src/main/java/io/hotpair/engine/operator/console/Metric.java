@@ -147,6 +147,10 @@ public enum Metric {
       Type.GAUGE,
       "hotpair_snapshot_age_seconds",
       "Age of the newest snapshot. Absent if there is none."),
+  SNAPSHOT_BACKLOG(
+      Type.GAUGE,
+      "hotpair_snapshot_backlog_records",
+      "Applied records after the newest snapshot, which a restart would replay."),
   BACKUP_AGE(
       Type.GAUGE,
       "hotpair_backup_age_seconds",

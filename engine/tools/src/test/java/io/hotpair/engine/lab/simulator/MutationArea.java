@@ -176,7 +176,8 @@ record MutationArea(String name, List<String> classes, List<String> tests) {
           new MutationArea(
               "state",
               inEngine(
-                  "kernel.state.AnswerBuffers*",
+                  "kernel.state.AnswerBytes*",
+                  "kernel.state.BlockPool*",
                   "kernel.state.ClosedSessions*",
                   "kernel.state.LossField*",
                   "kernel.state.OperationChecksums*",

@@ -87,6 +87,8 @@ class PrometheusIT {
     system.start("a", "node");
     awaitAnswer(serving, ",\"2\"]", true);
     awaitAnswer(alert, "HotpairNoSpare", false);
+    // Neither node has a snapshot yet, so a restart would replay every record.
+    awaitAnswer("query=count(hotpair_snapshot_backlog_records > 0)", ",\"2\"]", true);
     for (String shown : dashboard()) {
       awaitAnswer("query=" + shown, "\"result\":[{", true);
     }

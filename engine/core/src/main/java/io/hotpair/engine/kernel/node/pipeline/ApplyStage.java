@@ -129,7 +129,8 @@ public final class ApplyStage {
     }
     if (position != first) {
       // Clients do not wait for the output log, which replay can recreate (O4).
-      if (egress.sendAnswers() > 0) {
+      // A restore reuses the memory of the cached answers.
+      if (restoring == null && egress.sendAnswers() > 0) {
         network.flushAnswers();
       }
       ring.sampler().onAnswered();

@@ -2,7 +2,12 @@ package io.hotpair.engine.kernel.node.sessions;
 
 import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.sessions.StreamReport.First;
+import io.hotpair.engine.kernel.state.Session;
 import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import org.agrona.BufferUtil;
 import org.agrona.MutableDirectBuffer;
@@ -22,11 +27,16 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
  * sends all delayed answers immediately.
  *
  * <p>Client acknowledgements are hints, and are not part of the replicated state. Without them, a
- * client simply gets two answers. All methods except {@link #onAnswered} run on the apply thread.
+ * client simply gets two answers. A hint covers either one session, or all sessions on a stream. A
+ * node answers in the order of the records, so one record stands for all earlier ones. If the first
+ * node has left an answer out, its client sends the operation again.
+ *
+ * <p>The acknowledgements arrive on the sequencing thread. All else runs on the apply thread.
  */
 final class DelayedAnswers {
   private static final int ANSWERED = 1;
-  private static final int CLIENT_SEQUENCE = Long.BYTES;
+  private static final int STREAM_ANSWERED = 2;
+  private static final int NUMBER = Long.BYTES;
   private static final int IS_OWN = 2 * Long.BYTES;
   private static final int LENGTH = IS_OWN + Byte.BYTES;
 
@@ -36,9 +46,11 @@ final class DelayedAnswers {
   private final long afterNs;
   private final Queue<SessionEgress> waiting = new ArrayDeque<>();
   private final UnsafeBuffer message = new UnsafeBuffer(new byte[LENGTH]);
-  private final MessageHandler handler = this::onAnswered;
+  private final MessageHandler handler = this::onAck;
   private final OneToOneRingBuffer acks;
   private final Limit ackBytes;
+  private final Map<List<Object>, StreamReport> reports = new HashMap<>();
+  private boolean wasFirst;
 
   DelayedAnswers(
       Long2ObjectHashMap<SessionEgress> egresses,
@@ -64,20 +76,61 @@ final class DelayedAnswers {
    * @param isOwn whether this node's copy of the latest answer arrived first.
    */
   void onAnswered(long sessionId, long clientSequence, boolean isOwn) {
+    pass(ANSWERED, sessionId, clientSequence, isOwn);
+  }
+
+  /** Like {@link #onAnswered}, for all sessions at one address, up to a record. */
+  void onStreamAnswered(long sessionId, long sequence, boolean isOwn) {
+    pass(STREAM_ANSWERED, sessionId, sequence, isOwn);
+  }
+
+  private void pass(int type, long sessionId, long number, boolean isOwn) {
     message.putLong(0, sessionId);
-    message.putLong(CLIENT_SEQUENCE, clientSequence);
+    message.putLong(NUMBER, number);
     message.putByte(IS_OWN, (byte) (isOwn ? 1 : 0));
-    if (!acks.write(ANSWERED, message, 0, LENGTH)) {
+    if (!acks.write(type, message, 0, LENGTH)) {
       ackBytes.onReached(); // an acknowledgement is only a hint
     }
   }
 
-  private void onAnswered(int type, MutableDirectBuffer buffer, int index, int length) {
+  private void onAck(int type, MutableDirectBuffer buffer, int index, int length) {
     SessionEgress egress = egresses.get(buffer.getLong(index));
-    if (egress != null) {
-      boolean isOwn = buffer.getByte(index + IS_OWN) != 0;
-      egress.onAnswered(buffer.getLong(index + CLIENT_SEQUENCE), isOwn);
+    if (egress == null) {
+      return;
     }
+    long number = buffer.getLong(index + NUMBER);
+    boolean isOwn = buffer.getByte(index + IS_OWN) != 0;
+    if (type == ANSWERED) {
+      egress.onAnswered(number, isOwn);
+    } else {
+      egress.onStreamAnswered(number, isOwn);
+    }
+  }
+
+  /** Returns the report that a session shares with the others at its address, until it leaves. */
+  StreamReport join(Session session) {
+    StreamReport report = reports.get(addressOf(session));
+    if (report == null) {
+      report = new StreamReport();
+      reports.put(addressOf(session), report);
+    }
+    report.sessions++;
+    report.first = First.UNKNOWN; // this session may want both answers
+    return report;
+  }
+
+  void leave(Session session) {
+    if (--reports.get(addressOf(session)).sessions == 0) {
+      reports.remove(addressOf(session));
+    }
+  }
+
+  /**
+   * The channel names the client's key, so no client can report for another. The result is no
+   * record, because linking a record's hashCode would stall the first session.
+   */
+  private static List<Object> addressOf(Session session) {
+    return List.of(session.responseChannel(), session.responseStreamId());
   }
 
   /**
@@ -92,8 +145,8 @@ final class DelayedAnswers {
    * Delays an answer, so that it can be skipped if the client acknowledges another node's copy in
    * time.
    */
-  void delay(SessionEgress egress, long clientSequence) {
-    if (egress.delay(clientSequence)) {
+  void delay(SessionEgress egress, long clientSequence, long sequence) {
+    if (egress.delay(clientSequence, sequence)) {
       waiting.add(egress);
       egress.waitUntil(clock.nanoTime() + afterNs);
     }
@@ -102,14 +155,19 @@ final class DelayedAnswers {
   /** Sends the answers whose delay has expired. */
   void poll(long nowNs) {
     acks.read(handler);
-    if (!waiting.isEmpty()) {
-      boolean isFirst = sharedRole.isFirstToAnswer();
-      while (!waiting.isEmpty() && (isFirst || waiting.peek().isTimeUp(nowNs))) {
-        SessionEgress egress = waiting.remove();
-        if (egress.sendDelayed(isFirst)) {
-          waiting.add(egress);
-          egress.waitUntil(nowNs + afterNs);
-        }
+    boolean isFirst = sharedRole.isFirstToAnswer();
+    if (isFirst != wasFirst) {
+      wasFirst = isFirst;
+      // A new first node may start with a later record, which must not stand for the earlier ones.
+      for (StreamReport report : reports.values()) {
+        report.first = report.first == First.OTHER_NODE ? First.THIS_NODE : report.first;
+      }
+    }
+    while (!waiting.isEmpty() && (isFirst || waiting.peek().isTimeUp(nowNs))) {
+      SessionEgress egress = waiting.remove();
+      if (egress.sendDelayed(isFirst)) {
+        waiting.add(egress);
+        egress.waitUntil(nowNs + afterNs);
       }
     }
   }

@@ -132,7 +132,8 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
     SessionEgress egress = egresses.get(session.id());
     if (egress == null && session.isRemote()) {
       AnswerChannel channel = opener.open(session.responseStreamId(), session.responseChannel());
-      egress = new SessionEgress(session, channel, configuration, unsent, refusedBudget);
+      StreamReport report = delayedAnswers.join(session);
+      egress = new SessionEgress(session, channel, report, configuration, unsent, refusedBudget);
       egresses.put(session.id(), egress);
       sharedRole.onSessionsAt(session.responseStreamId(), session.responseChannel(), 1);
     }
@@ -153,7 +154,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
       }
       SessionEgress egress = lastAnswered;
       if (delayedAnswers.shouldDelay(egress)) {
-        delayedAnswers.delay(egress, clientSequence);
+        delayedAnswers.delay(egress, clientSequence, sequence);
       } else {
         egress.sendAnswer(clientSequence, sequence, buffer, length);
       }
@@ -257,6 +258,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   }
 
   private void uncount(SessionEgress egress) {
+    delayedAnswers.leave(egress.session());
     sharedRole.onSessionsAt(
         egress.session().responseStreamId(), egress.session().responseChannel(), -1);
   }
@@ -320,6 +322,11 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   /** Handles a client's acknowledgement of its answers. Call this on the sequencing thread. */
   public void onAnswered(long sessionId, long clientSequence, boolean isOwn) {
     delayedAnswers.onAnswered(sessionId, clientSequence, isOwn);
+  }
+
+  /** Like {@link #onAnswered}, for all sessions at one address, up to a record. */
+  public void onStreamAnswered(long sessionId, long sequence, boolean isOwn) {
+    delayedAnswers.onStreamAnswered(sessionId, sequence, isOwn);
   }
 
   /**

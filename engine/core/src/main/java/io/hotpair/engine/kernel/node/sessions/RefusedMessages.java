@@ -45,6 +45,9 @@ final class RefusedMessages {
   private final Budget budget;
   private long bytes;
 
+  /** Saves each answer a look at the queue, which is rarely in the processor's cache. */
+  private int count;
+
   RefusedMessages(Budget budget) {
     this.budget = budget;
   }
@@ -59,6 +62,7 @@ final class RefusedMessages {
       buffer.getBytes(0, copy);
       messages.add(
           new Message(status, number, sequence, new UnsafeBuffer(copy), budget.clock.nanoTime()));
+      count++;
       bytes += length;
       budget.freeBytes -= length;
       assert budget.freeBytes >= 0 : "the kept messages fit their budget";
@@ -79,8 +83,8 @@ final class RefusedMessages {
    * goes last, because a long one may wait for a stream that the others do not need.
    */
   int send(Sender sender) {
-    int count = 0;
-    for (; !isEmpty(); count++) {
+    int sent = 0;
+    for (; !isEmpty(); sent++) {
       Message first = messages.element();
       if (sender.send(first) == Result.BACK_PRESSURED
           && !budget.keep.isReachedBy(budget.clock.nanoTime() - first.keptNs())) {
@@ -89,18 +93,19 @@ final class RefusedMessages {
       }
       removeFirst();
     }
-    return count;
+    return sent;
   }
 
   private void removeFirst() {
     int length = messages.remove().payload().capacity();
+    count--;
     bytes -= length;
     budget.freeBytes += length;
     assert bytes == 0 || !isEmpty() : "an empty queue has returned all its bytes";
   }
 
   boolean isEmpty() {
-    return messages.isEmpty();
+    return count == 0;
   }
 
   void clear() {

@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node.sessions;
 
+import io.hotpair.engine.kernel.node.sessions.StreamReport.First;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.AnswerChannel.Result;
 import io.hotpair.engine.kernel.state.AnswerChannel.Status;
@@ -48,6 +49,7 @@ final class SessionEgress extends SendQueue.Sender {
 
   private final Session session;
   private final AnswerChannel channel;
+  private final StreamReport report;
 
   /** Shared by all sessions. Read it through {@link #terms()}. */
   private final MutableDirectBuffer terms;
@@ -81,6 +83,9 @@ final class SessionEgress extends SendQueue.Sender {
   /** The value that {@link #lastDue} takes when the current delay expires. */
   private long lastDueNext;
 
+  /** The record of the latest delayed answer. */
+  private long delayedSequence;
+
   private long untilNs;
 
   /** Whether this session is in the queue of {@link DelayedAnswers}. */
@@ -91,6 +96,7 @@ final class SessionEgress extends SendQueue.Sender {
   SessionEgress(
       Session session,
       AnswerChannel channel,
+      StreamReport report,
       MutableDirectBuffer terms,
       SendQueue queue,
       RefusedMessages.Budget budget) {
@@ -99,6 +105,7 @@ final class SessionEgress extends SendQueue.Sender {
     this.queue = queue;
     this.session = session;
     this.channel = channel;
+    this.report = report;
     this.terms = terms;
   }
 
@@ -139,9 +146,17 @@ final class SessionEgress extends SendQueue.Sender {
    */
   void onAnswered(long clientSequence, boolean isOwn) {
     prefersOtherNode = !isOwn;
+    report.first = First.UNKNOWN;
+    report.sequence = 0; // the client may have found that it reported too much
     if (firstUnsent != 0 && clientSequence >= firstUnsent) {
       firstUnsent = clientSequence < session.lastClientSequence() ? clientSequence + 1 : 0;
     }
+  }
+
+  /** Like {@link #onAnswered}, for all sessions at this address, up to a record. */
+  void onStreamAnswered(long sequence, boolean isOwn) {
+    report.first = isOwn ? First.THIS_NODE : First.OTHER_NODE;
+    report.sequence = isOwn ? report.sequence : sequence;
   }
 
   Session session() {
@@ -149,14 +164,15 @@ final class SessionEgress extends SendQueue.Sender {
   }
 
   boolean prefersOtherNode() {
-    return prefersOtherNode;
+    return report.first == First.UNKNOWN ? prefersOtherNode : report.first == First.OTHER_NODE;
   }
 
   /**
    * Delays an answer. Returns true if this starts a new delay, in which case the caller must set
    * the deadline with {@link #waitUntil}.
    */
-  boolean delay(long clientSequence) {
+  boolean delay(long clientSequence, long sequence) {
+    delayedSequence = sequence;
     firstUnsent = firstUnsent == 0 ? clientSequence : firstUnsent;
     boolean isBeginning = !isWaiting;
     isWaiting = true;
@@ -179,10 +195,29 @@ final class SessionEgress extends SendQueue.Sender {
    */
   boolean sendDelayed(boolean isAll) {
     assert isWaiting : "a session is in the queue of delayed answers once";
-    lastDue = isAll || isClosedByService() ? session.lastClientSequence() : lastDueNext;
-    sendOrQueue();
+    if (firstUnsent > lastDue) { // otherwise the client may have asked for the answer again
+      skipReported();
+    }
+    if (firstUnsent != 0) {
+      lastDue = isAll || isClosedByService() ? session.lastClientSequence() : lastDueNext;
+      sendOrQueue();
+    }
     isWaiting = firstUnsent != 0 && lastDue < session.lastClientSequence();
     return isWaiting;
+  }
+
+  /** Skips the delayed answers that the stream's acknowledgement covers. */
+  private void skipReported() {
+    if (delayedSequence <= report.sequence) {
+      firstUnsent = 0;
+      return;
+    }
+    ReplyCache replies = session.replies();
+    while (firstUnsent < session.lastClientSequence()
+        && replies.contains(firstUnsent)
+        && replies.sequence(firstUnsent) <= report.sequence) {
+      firstUnsent++;
+    }
   }
 
   void sendOpened() {

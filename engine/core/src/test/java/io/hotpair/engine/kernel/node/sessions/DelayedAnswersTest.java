@@ -18,6 +18,7 @@ class DelayedAnswersTest {
   private static final int PRIMARY = 0;
   private static final Member HOT = new Member(1, 3);
   private static final long SESSION = 5;
+  private static final long NEIGHBOR = 6;
   private static final UnsafeBuffer OPERATION = ScriptedService.operation(8, 0);
 
   @TempDir private Path directory;
@@ -38,10 +39,97 @@ class DelayedAnswersTest {
   }
 
   private void apply(long clientSequence) {
-    primary.offer(SESSION, clientSequence, OPERATION);
+    apply(SESSION, clientSequence);
+  }
+
+  /** Returns the operation's record. */
+  private long apply(long sessionId, long clientSequence) {
+    primary.offer(sessionId, clientSequence, OPERATION);
     primary.pass(LonePrimary.TURN_NS);
+    return commit();
+  }
+
+  private long commit() {
     primary.hear(HOT, 1);
     primary.pass(LonePrimary.TURN_NS);
+    return primary.node.applied();
+  }
+
+  private void open(long sessionId, String channel) {
+    primary.hear(ingress -> ingress.onSessionOpen(sessionId, 7, channel));
+    primary.pass(LonePrimary.TURN_NS);
+    commit();
+    primary.sent.clear();
+  }
+
+  private void streamHas(long sequence, int firstNodeId) {
+    primary.hear(ingress -> primary.node.intake().onStreamAnswered(SESSION, sequence, firstNodeId));
+    primary.pass(LonePrimary.TURN_NS);
+  }
+
+  private void expireDelays() {
+    primary.pass(2 * LonePrimary.SECOND_ANSWER_NS);
+    primary.pass(2 * LonePrimary.SECOND_ANSWER_NS);
+  }
+
+  @Test
+  void shouldSkipTheAnswersOfAllSessionsUpToTheRecordThatTheirStreamReports() {
+    open(NEIGHBOR, "aeron:ipc");
+    streamHas(0, HOT.nodeId());
+    apply(SESSION, 1);
+    long reported = apply(NEIGHBOR, 1);
+    apply(NEIGHBOR, 2);
+    streamHas(reported, HOT.nodeId());
+    assertEquals(List.of(), primary.sent);
+
+    expireDelays();
+
+    assertEquals(List.of("OK 6.2"), primary.sent);
+  }
+
+  @Test
+  void shouldSendWhatTheStreamHasNotReportedWhenItIsLeftAlone() {
+    open(NEIGHBOR, "aeron:ipc");
+    streamHas(0, HOT.nodeId());
+    streamHas(apply(NEIGHBOR, 1), HOT.nodeId());
+    apply(NEIGHBOR, 2);
+    apply(SESSION, 1);
+
+    primary.leadAlone();
+    primary.pass(LonePrimary.TURN_NS);
+
+    assertEquals(List.of("OK 6.2", "OK 5.1"), primary.sent);
+  }
+
+  @Test
+  void shouldNotLetAClientReportForAnotherKey() {
+    open(NEIGHBOR, "aeron:ipc|alias=other");
+    streamHas(Long.MAX_VALUE, HOT.nodeId());
+
+    apply(NEIGHBOR, 1);
+
+    assertEquals(List.of("OK 6.1"), primary.sent);
+  }
+
+  @Test
+  void shouldAnswerANewSessionAtOnceUntilItsStreamReportsAgain() {
+    streamHas(0, HOT.nodeId());
+    open(NEIGHBOR, "aeron:ipc");
+
+    apply(NEIGHBOR, 1);
+
+    assertEquals(List.of("OK 6.1"), primary.sent);
+  }
+
+  @Test
+  void shouldAnswerAtOnceIfItsOwnAnswersReachTheStreamFirst() {
+    open(NEIGHBOR, "aeron:ipc");
+    has(0, HOT.nodeId());
+    streamHas(0, PRIMARY);
+
+    apply(SESSION, 1);
+
+    assertEquals(List.of("OK 5.1"), primary.sent);
   }
 
   private void has(long clientSequence, int firstNodeId) {

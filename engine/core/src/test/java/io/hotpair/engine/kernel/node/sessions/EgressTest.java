@@ -6,6 +6,7 @@ import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.state.AnswerChannel;
+import io.hotpair.engine.kernel.state.BlockPool;
 import io.hotpair.engine.kernel.state.Session;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,7 @@ class EgressTest {
 
   EgressTest() {
     egress.sessions(sessions);
-    sessions.add(new Session(1, 5, "aeron:udp?endpoint=127.0.0.1:1", WINDOW));
+    sessions.add(new Session(1, 5, "aeron:udp?endpoint=127.0.0.1:1", WINDOW, new BlockPool()));
   }
 
   @Test
@@ -56,7 +57,7 @@ class EgressTest {
     egress.poll(nowNs);
     sharedRole.set(NodeRole.CATCHING_UP, 0, false, false);
     egress.poll(nowNs);
-    sessions.add(new Session(2, 6, "aeron:udp?endpoint=127.0.0.1:2", WINDOW));
+    sessions.add(new Session(2, 6, "aeron:udp?endpoint=127.0.0.1:2", WINDOW, new BlockPool()));
     egress.onOpened(sessions.get(1));
     sharedRole.set(NodeRole.HOT, 0, true, true);
     answer(1, 1);
@@ -67,7 +68,7 @@ class EgressTest {
   void shouldOpenClientChannelsBeforeItStartsToAnswer() {
     sharedRole.set(NodeRole.CATCHING_UP, 0, true, false);
     egress.poll(nowNs);
-    sessions.add(new Session(2, 6, "aeron:udp?endpoint=127.0.0.1:2", WINDOW));
+    sessions.add(new Session(2, 6, "aeron:udp?endpoint=127.0.0.1:2", WINDOW, new BlockPool()));
     egress.onOpened(sessions.get(1));
     answer(0, 1);
     assertEquals(List.of(5, 6), opened);

@@ -4,7 +4,6 @@ import io.hotpair.engine.internal.client.ClientWire;
 import io.hotpair.engine.kernel.client.ClientSession;
 import io.hotpair.engine.kernel.client.ClientTimings;
 import io.hotpair.engine.kernel.client.Reply;
-import io.hotpair.engine.kernel.client.SendLimit;
 import io.hotpair.engine.kernel.client.SessionOptions;
 import io.hotpair.engine.kernel.client.Subscriber;
 import io.hotpair.engine.kernel.client.Subscription;
@@ -91,7 +90,7 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
   private SimInterface nic;
   private SharedStreams streams;
   private boolean areInboxesSmall;
-  private SendLimit sendLimit;
+  private ClientWire.Shared shared;
   private TimelineFilter.Newest timelines;
   private ClientWire wire;
   private ClientSession session;
@@ -226,7 +225,7 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
   /** Opens the streams that this process's clients share, until a later session opens others. */
   private void openStreams() {
     channel = index + ":" + lastId + "/";
-    sendLimit = new SendLimit();
+    shared = new ClientWire.Shared();
     timelines = new TimelineFilter.Newest();
     areInboxesSmall = random.happens(0.5);
     streams =
@@ -258,7 +257,7 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
                     sim.rejections(),
                     cluster,
                     () -> {}),
-            sendLimit,
+            shared,
             timelines);
     wires.add(opened);
     return opened;
@@ -422,7 +421,7 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
         receiver,
         (handler, cluster) ->
             new ClientTransport(streams, handler, sim.rejections(), cluster, () -> {}),
-        sendLimit,
+        shared,
         timelines);
   }
 

@@ -9,6 +9,7 @@ import io.hotpair.engine.lab.simulator.network.StreamType;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameRejections;
 import io.hotpair.transport.frame.SendResult;
+import io.hotpair.transport.message.AnswerBatcher;
 import io.hotpair.transport.message.AnswerSender;
 import io.hotpair.transport.message.AnswerWriter;
 import io.hotpair.transport.message.CatchUpAdapter;
@@ -26,6 +27,7 @@ import io.hotpair.transport.sbe.ForcedDecoder;
 import io.hotpair.transport.streams.NodeHandlers;
 import io.hotpair.transport.streams.NodeStreams;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -48,6 +50,7 @@ public final class SimStreams implements NodeStreams {
   private final CatchUpPublisher catchUps;
   private final Map<StreamType, FrameReceiver> receivers = new EnumMap<>(StreamType.class);
   private final Predicate<Frame> receiver = this::receive;
+  private final Map<String, SharedBatcher> batchers = new HashMap<>();
   private final Recipients recipients;
   private boolean isReceivingClients = true;
   private long lastSentInBatch;
@@ -183,17 +186,36 @@ public final class SimStreams implements NodeStreams {
     return poll(StreamType.RECORDS, limitEach);
   }
 
+  /** The recipients at one address share a batch, as they do on a real stream. */
+  private static final class SharedBatcher {
+    private final AnswerBatcher batcher;
+    private int users;
+
+    SharedBatcher(AnswerBatcher batcher) {
+      this.batcher = batcher;
+    }
+  }
+
   /** The stream to one client, which takes a moment to connect. */
   private final class Answers implements AnswerSender {
     private final String channel;
     private final AnswerReceiver client;
     private final long connectedNs = sim.nowNs() + CONNECT_NS;
-    private final AnswerWriter writer =
-        new AnswerWriter(node.id(), sink(StreamType.ANSWERS, this::send), recipients);
+    private final SharedBatcher shared;
+    private final AnswerWriter writer;
+    private boolean isClosed;
 
     Answers(String channel) {
       this.channel = channel;
       client = sim.receiver(channel);
+      shared =
+          batchers.computeIfAbsent(
+              channel,
+              key ->
+                  new SharedBatcher(
+                      new AnswerBatcher(node.id(), sink(StreamType.ANSWERS, this::send))));
+      shared.users++;
+      writer = new AnswerWriter(shared.batcher, recipients);
     }
 
     @Override
@@ -252,6 +274,10 @@ public final class SimStreams implements NodeStreams {
     @Override
     public void close() {
       writer.close();
+      if (!isClosed && --shared.users == 0) {
+        batchers.remove(channel);
+      }
+      isClosed = true;
     }
   }
 }

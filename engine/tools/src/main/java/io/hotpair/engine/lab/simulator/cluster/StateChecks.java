@@ -47,6 +47,10 @@ final class StateChecks {
   void check() {
     ReplicatedState live = node.pipeline().replicated();
     checked = node.pipeline().applied();
+    if (live.leakedBlocks() != 0) {
+      throw violation(
+          "would free " + live.leakedBlocks() + " blocks of cached answers that nobody has");
+    }
     // A user's service must write snapshots only in the runs that have asked for them.
     if (sim.userService().isPresent()
         || node.hasFlippedBit()

@@ -6,7 +6,6 @@ import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.wire.PromiseFrame;
 import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.StoredView;
-import io.hotpair.engine.kernel.state.ReplyCache;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.kernel.watchdog.status.TableSize;
 import io.hotpair.engine.lab.simulator.base.Violation;
@@ -14,7 +13,6 @@ import io.hotpair.engine.lab.simulator.cluster.SimNode;
 import io.hotpair.engine.lab.simulator.cluster.SimRun;
 import io.hotpair.engine.lab.simulator.cluster.SimWatchdog;
 import io.hotpair.engine.lab.simulator.network.SimSink;
-import io.hotpair.engine.lab.simulator.plan.Sizes;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.journal.record.PackLayout;
@@ -63,7 +61,8 @@ final class SizeLimits {
           Map.entry("EpochTable.firstSequences", SnapshotHeader.MAX_EPOCHS),
           Map.entry("ReplayCheck.stored", (int) Capacity.STORED_DIGESTS.production()),
           // Instances of these classes have arrays of different lengths.
-          Map.entry("Page.shortAnswers", Sizes.USUAL_WINDOW * ReplyCache.SHORT),
+          Map.entry("ReplyCache.pages", DEFAULT_LIMIT),
+          Map.entry("OperationChecksums.pages", DEFAULT_LIMIT),
           Map.entry("ServiceBuffer.initial", Outputs.MAX_LENGTH),
           Map.entry("PackWriter.bytes", 2 * PackLayout.MAX_LENGTH),
           Map.entry("PackReader.bytes", PackLayout.MAX_LENGTH),

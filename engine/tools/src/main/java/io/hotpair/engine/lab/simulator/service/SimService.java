@@ -2,7 +2,6 @@ package io.hotpair.engine.lab.simulator.service;
 
 import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.state.LinkSession;
-import io.hotpair.engine.kernel.state.ReplyCache;
 import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.SimulatedCrash;
 import io.hotpair.engine.lab.simulator.base.Violation;
@@ -65,8 +64,8 @@ public final class SimService implements ReplicatedService {
   /** A query of 1 to this many bytes fails, in another way for each length. */
   public static final int INVALID_QUERIES = 4;
 
-  /** The length of an occasional answer that needs its own buffer in the reply cache. */
-  public static final int LONGEST_ANSWER = 2 * ReplyCache.SHORT;
+  /** The length of an occasional long answer. */
+  public static final int LONGEST_ANSWER = 128;
 
   public static final String NAME = "simulated";
 
@@ -328,7 +327,7 @@ public final class SimService implements ReplicatedService {
     hash = Mix.of(hash, input.capacity() + operation.offset());
     hash = Mix.of(hash, input.getLong(operation.offset() + operation.length()));
     if (count % 7 == 0) {
-      answer.putLong(ReplyCache.SHORT, hash);
+      answer.putLong(LONGEST_ANSWER / 2, hash);
       if (hasOutputs) {
         outputs.buffer().putLong(LARGE_LENGTH / 2, hash);
       }

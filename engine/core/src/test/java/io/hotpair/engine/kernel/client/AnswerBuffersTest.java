@@ -1,12 +1,10 @@
-package io.hotpair.engine.kernel.state;
+package io.hotpair.engine.kernel.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.kernel.model.Capacities;
-import io.hotpair.engine.kernel.model.Capacity;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Random;
@@ -33,7 +31,7 @@ final class AnswerBuffersTest {
   void shouldPoolANewSizeAfterAnotherSizeHasFilledThePool() {
     AnswerBuffers buffers = new AnswerBuffers();
     UnsafeBuffer small = buffers.exchange(null, 1);
-    buffers.release(buffers.exchange(null, (int) Capacity.REPLY_CACHE_BYTES.production()));
+    buffers.release(buffers.exchange(null, AnswerBuffers.MAX_FREE_BYTES));
     buffers.release(small);
 
     UnsafeBuffer next = buffers.exchange(null, 1);
@@ -44,14 +42,14 @@ final class AnswerBuffersTest {
 
   @Test
   void shouldPoolExactlyItsLimit() {
-    Capacity bytes = Capacity.REPLY_CACHE_BYTES;
-    AnswerBuffers buffers = new AnswerBuffers(Capacities.PRODUCTION.with(bytes, 256).get(bytes));
-    UnsafeBuffer fitting = buffers.exchange(null, 256);
+    AnswerBuffers buffers = new AnswerBuffers();
+    UnsafeBuffer fitting = buffers.exchange(null, AnswerBuffers.MAX_FREE_BYTES);
     buffers.release(fitting);
-    buffers.release(new UnsafeBuffer(new byte[256]));
+    buffers.release(new UnsafeBuffer(new byte[AnswerBuffers.MAX_FREE_BYTES]));
 
-    assertSame(fitting, buffers.exchange(null, 256));
-    assertSame(fitting, buffers.exchange(fitting, 1), "small waste is kept");
+    assertSame(fitting, buffers.exchange(null, AnswerBuffers.MAX_FREE_BYTES));
+    UnsafeBuffer small = buffers.exchange(null, 256);
+    assertSame(small, buffers.exchange(small, 1), "small waste is kept");
   }
 
   @Test

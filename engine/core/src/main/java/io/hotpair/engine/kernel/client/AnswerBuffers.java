@@ -1,24 +1,21 @@
-package io.hotpair.engine.kernel.state;
+package io.hotpair.engine.kernel.client;
 
-import io.hotpair.engine.kernel.model.Capacities;
-import io.hotpair.engine.kernel.model.Capacity;
-import io.hotpair.engine.kernel.model.Limit;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A pool of buffers for the answers of all sessions or the requests of a client, with sizes that
- * are powers of two. An evicted answer returns its buffer to the pool, so that occasional long
- * answers do not gradually enlarge every cache entry. For each size, the pool allocates at most
- * twice the peak number of buffers in use. Not thread-safe.
+ * A pool of buffers for a client's requests and early answers, with sizes that are powers of two. A
+ * finished request returns its buffer to the pool, so that occasional long requests do not
+ * gradually enlarge every slot. For each size, the pool allocates at most twice the peak number of
+ * buffers in use. Not thread-safe.
  */
-public final class AnswerBuffers {
+final class AnswerBuffers {
+  static final int MAX_FREE_BYTES = 16 << 20;
   private static final int SMALLEST = 64;
   private static final int MAX_GROWTH_BYTES = 1 << 16;
 
-  /** Closed sessions take their buffers with them, so the count of buffers made only grows. */
   private static final int MAX_GROWTH = 32;
 
   /**
@@ -33,22 +30,8 @@ public final class AnswerBuffers {
   }
 
   private final List<SizeClass> sizeClasses = new ArrayList<>();
-  private final Limit cacheBytes;
   private long freeBytes;
   private boolean hasOverflowed;
-
-  public AnswerBuffers() {
-    this(Capacities.PRODUCTION.get(Capacity.REPLY_CACHE_BYTES));
-  }
-
-  AnswerBuffers(Limit cacheBytes) {
-    this.cacheBytes = cacheBytes;
-  }
-
-  /** Returns how many bytes one cache may take from this pool. The pool keeps as many free. */
-  Limit cacheBytes() {
-    return cacheBytes;
-  }
 
   /**
    * Returns a buffer that fits an answer of the given length.
@@ -56,7 +39,7 @@ public final class AnswerBuffers {
    * @param held the caller's current buffer, or null. It is reused if its size is suitable, and
    *     returned to the pool otherwise.
    */
-  public UnsafeBuffer exchange(UnsafeBuffer held, int length) {
+  UnsafeBuffer exchange(UnsafeBuffer held, int length) {
     boolean isSmallEnough = held != null && held.capacity() <= SMALL;
     return isSmallEnough && length <= held.capacity() ? held : replace(held, length);
   }
@@ -79,10 +62,10 @@ public final class AnswerBuffers {
 
   /**
    * Returns a buffer to the pool. The buffer is discarded if the pool would exceed {@link
-   * #cacheBytes}.
+   * #MAX_FREE_BYTES}.
    */
-  public void release(UnsafeBuffer held) {
-    if (freeBytes + held.capacity() <= cacheBytes.value()) {
+  void release(UnsafeBuffer held) {
+    if (freeBytes + held.capacity() <= MAX_FREE_BYTES) {
       freeBytes += held.capacity();
       sizeClass(held.capacity()).free.add(held);
     } else {
@@ -111,7 +94,7 @@ public final class AnswerBuffers {
     }
     int most = Math.min(MAX_GROWTH, MAX_GROWTH_BYTES / capacity);
     int count = Math.max(1, Math.min(sizeClass.made, most));
-    sizeClass.made = Math.min(sizeClass.made + count, cacheBytes.intValue() / capacity);
+    sizeClass.made = Math.min(sizeClass.made + count, MAX_FREE_BYTES / capacity);
     freeBytes += (long) count * capacity;
     sizeClass.free.ensureCapacity(sizeClass.made);
     for (int i = 0; i < count; i++) {

@@ -1,0 +1,25 @@
+package io.hotpair.engine.kernel.node.sessions;
+
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What the sessions at one response address have last acknowledged together. Used on the apply
+ * thread.
+ */
+@NullMarked
+final class StreamReport {
+  /** Whose answers reach the address first. */
+  enum First {
+    /** Each session's own acknowledgements count. */
+    UNKNOWN,
+    THIS_NODE,
+    OTHER_NODE
+  }
+
+  First first = First.UNKNOWN;
+
+  /** The sessions have the first node's answers up to this record. */
+  long sequence;
+
+  int sessions;
+}
