@@ -2,6 +2,7 @@ package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.Notice;
 import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.protocol.View;
@@ -54,7 +55,7 @@ public final class ReplicaStatus {
     committed = Math.max(applied, shared.committed());
     appended = Math.max(committed, journalEnd.getAsLong());
     isWarm = shared.isWarm();
-    isInactive = isRunning && shared.isInactive();
+    isInactive = isRunning && membership.role() == NodeRole.INACTIVE;
     this.notices = Stream.concat(notices.stream(), stalls.stream()).distinct().toList();
     this.failure = failure;
   }

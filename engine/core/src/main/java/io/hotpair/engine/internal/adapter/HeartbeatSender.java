@@ -91,7 +91,7 @@ public final class HeartbeatSender {
         publisher
             .beginHeartbeat()
             .nodeId(nodeId)
-            .role(WIRE_ROLES.get(protocol.role()))
+            .role(WIRE_ROLES.get(protocol.role().reported()))
             .incarnation(protocol.incarnation())
             .version(protocol.view().version())
             .epoch(node.hasValidAppendPosition() ? protocol.view().epoch() : 0)

@@ -82,7 +82,7 @@ public final class NodeMonitor {
 
   void onDuty(Registration registration, long nowNs) {
     ReplicaProtocol protocol = node.protocol();
-    counters.role(protocol.role(), protocol.view());
+    counters.role(protocol.role().reported(), protocol.view());
     long applied = node.applied(); // first, so that a backup finds these records' outputs counted
     if (applied != lastApplied || node.isCatchingUp()) {
       lastApplied = applied;

@@ -180,11 +180,7 @@ public final class ReplicaAgent implements Agent {
   private void chooseWhatWakes(long nowNs) {
     NodeRole role = node.protocol().role();
     clientPorts.onDuty(
-        role == NodeRole.PRIMARY
-            || role == NodeRole.OBSERVER
-            || node.protocol().isInactive()
-            || node.relay().isActive(),
-        nowNs);
+        role == NodeRole.PRIMARY || role.isBystander() || node.relay().isActive(), nowNs);
     peerPorts.onDuty(node.isAwaitingPeers(), nowNs);
   }
 

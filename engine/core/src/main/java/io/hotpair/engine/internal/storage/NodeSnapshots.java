@@ -189,10 +189,10 @@ public final class NodeSnapshots implements AutoCloseable {
 
   private int factor(SharedRole shared) {
     return switch (shared.role()) {
-      case HOT, OBSERVER -> 1;
+      case HOT, OBSERVER, INACTIVE -> 1;
       case PRIMARY -> settings.primaryFactor();
-      // A joining replica puts its catch-up first, but may never be admitted (L3, X3).
-      case CATCHING_UP -> shared.isInactive() || keeper.isOverdue() ? 1 : 0;
+      // A joining replica puts its catch-up first, but may never be admitted (L3).
+      case CATCHING_UP -> keeper.isOverdue() ? 1 : 0;
       case RECOVERING -> 0;
     };
   }

@@ -19,7 +19,9 @@ public enum NodeRole {
    * An observer, which is never in the view. It tracks the view, applies committed records and
    * answers queries.
    */
-  OBSERVER(ReplicaRole.CATCHING_UP);
+  OBSERVER(ReplicaRole.CATCHING_UP),
+  /** A node of the inactive site, which follows like an observer until a switch (X1, X3). */
+  INACTIVE(ReplicaRole.CATCHING_UP);
 
   private final ReplicaRole told;
 
@@ -34,5 +36,18 @@ public enum NodeRole {
    */
   public ReplicaRole told() {
     return told;
+  }
+
+  /**
+   * Returns the role for heartbeats, events and counters. Their released form shows an inactive
+   * node as {@code CATCHING_UP}.
+   */
+  public NodeRole reported() {
+    return this == INACTIVE ? CATCHING_UP : this;
+  }
+
+  /** Returns whether the process follows the cluster, and does not seek to join its view. */
+  public boolean isBystander() {
+    return this == OBSERVER || this == INACTIVE;
   }
 }

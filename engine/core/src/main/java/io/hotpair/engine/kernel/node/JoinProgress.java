@@ -1,6 +1,5 @@
 package io.hotpair.engine.kernel.node;
 
-import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.pipeline.ApplyStage;
 import io.hotpair.engine.kernel.node.pipeline.Pipeline;
@@ -63,7 +62,7 @@ public final class JoinProgress {
   public boolean isJoining() {
     return protocol.isOutside()
         && protocol.isFollowing()
-        && ((protocol.role() != NodeRole.OBSERVER && !protocol.isInactive())
+        && (!protocol.role().isBystander()
             || !protocol.isNear()
             || protocol.alignment().needsSnapshot()
             || pipeline.isRestoring());

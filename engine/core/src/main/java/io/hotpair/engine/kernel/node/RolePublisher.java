@@ -46,9 +46,8 @@ final class RolePublisher {
   }
 
   void onView(View view) {
-    sharedRole.isInactive(protocol.isInactive());
     sharedRole.view(view, protocol.role(), protocol.self().nodeId());
-    events.onView(view, protocol.role());
+    events.onView(view, protocol.role().reported());
     publish();
   }
 
@@ -58,7 +57,7 @@ final class RolePublisher {
       sharedRole.heldByPrimary(protocol.alignment().heldByPrimary());
     }
     protocol.sites().onJournal(journal.epochs());
-    boolean isObserver = protocol.role() == NodeRole.OBSERVER || protocol.isInactive();
+    boolean isObserver = protocol.role().isBystander();
     boolean isMember = protocol.role() == NodeRole.HOT || protocol.role() == NodeRole.PRIMARY;
     boolean isAnswering = pipeline.hasStarted() && (isObserver ? isObserving() : isMember);
     boolean isConnected = pipeline.hasStarted() && !isObserver && protocol.isNear();

@@ -12,6 +12,7 @@ import io.hotpair.engine.internal.status.ServiceBuild;
 import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.Limit;
+import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.StoredDigest;
 import io.hotpair.engine.kernel.outputs.HeldOutputs;
 import io.hotpair.engine.replica.SummingService;
@@ -116,7 +117,7 @@ class NodeStorageTest {
     host.join();
     assertEquals(0, host.runSnapshots());
 
-    host.node.sharedRole().isInactive(true);
+    host.node.sharedRole().set(NodeRole.INACTIVE, 0, false, false);
 
     assertEquals(last, host.runSnapshots());
   }

@@ -53,6 +53,11 @@ public final class FollowedSites {
     return (inactive >>> nodeId & 1) != 0;
   }
 
+  /** Returns the inactive nodes, with one bit per node id. */
+  long inactiveNodes() {
+    return inactive;
+  }
+
   /** Returns the round trip between the sites during a switch, and otherwise 0. */
   public long roundTripNs() {
     return roundTripNs;

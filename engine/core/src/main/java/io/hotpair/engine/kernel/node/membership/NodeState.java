@@ -54,6 +54,6 @@ public enum NodeState {
     if (!isReplayed) {
       return REPLAYING;
     }
-    return role == NodeRole.OBSERVER || protocol.isInactive() ? OBSERVING : CATCHING_UP;
+    return role.isBystander() ? OBSERVING : CATCHING_UP;
   }
 }

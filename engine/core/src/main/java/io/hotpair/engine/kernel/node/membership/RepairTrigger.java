@@ -6,16 +6,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a node stops for repair after a background reader has found corrupt data. The node
- * stops only when another node can serve, and keeps serving from memory until then. Use this class
- * on the sequencing thread.
+ * stops only when another node can serve, and keeps serving from memory until then. The nodes of
+ * the inactive site stop one at a time, so that the site keeps a copy (X3). Use this class on the
+ * sequencing thread.
  */
 public final class RepairTrigger {
+  /** A node that has just stopped for its own repair must not count for long. */
+  private static final int FRESH_DIVISOR = 10;
+
   private final ReplicaProtocol protocol;
   private final Supplier<@Nullable RuntimeException> corruption;
   private final long maxSilenceNs;
   private final long primaryDelayNs;
   private boolean isCovered;
   private long coveredSinceNs;
+
+  /** The commit position at {@link #coveredSinceNs}. */
+  private long coveredAt;
 
   /**
    * Creates the trigger.
@@ -48,8 +55,38 @@ public final class RepairTrigger {
     }
     if (!wasCovered) {
       coveredSinceNs = nowNs;
+      coveredAt = protocol.committed();
     }
-    return !isPrimary() || nowNs - coveredSinceNs >= primaryDelayNs ? found : null;
+    long mates = protocol.isInactive() ? protocol.sites().inactiveNodes() & ~ownBit() : 0;
+    if (nowNs - coveredSinceNs < turn(mates) * primaryDelayNs) {
+      return null;
+    }
+    isCovered = mates == 0 || hasCopy(mates, nowNs); // otherwise the wait starts again
+    return isCovered ? found : null;
+  }
+
+  private long ownBit() {
+    return 1L << protocol.self().nodeId();
+  }
+
+  /** Returns how many delays this node waits. In the inactive site, lower ids go first. */
+  private int turn(long mates) {
+    if (mates != 0) {
+      return 1 + Long.bitCount(mates & (ownBit() - 1));
+    }
+    return isPrimary() ? 1 : 0;
+  }
+
+  /** Returns whether one of the site's other nodes has caught up with this node during its wait. */
+  private boolean hasCopy(long mates, long nowNs) {
+    for (long left = mates; left != 0 && coveredAt > 0; left &= left - 1) {
+      int nodeId = Long.numberOfTrailingZeros(left);
+      if (protocol.peers().silentNs(nodeId, nowNs) <= maxSilenceNs / FRESH_DIVISOR
+          && protocol.peers().isApplyingFrom(nodeId, coveredAt)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

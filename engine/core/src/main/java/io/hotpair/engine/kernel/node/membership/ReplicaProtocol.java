@@ -114,9 +114,9 @@ public final class ReplicaProtocol implements AdoptedView {
     boolean wasMember = isMember();
     view = next;
     areCommitsSuspended = false;
+    peers.onView(next);
     role = roleIn(next);
     isColdStart = role == NodeRole.PRIMARY && !wasMember;
-    peers.onView(next);
     newcomers.onView(next);
     admission.onView(next);
     if (needsAlignment) {
@@ -134,7 +134,7 @@ public final class ReplicaProtocol implements AdoptedView {
       return role;
     }
     if (!next.names(self.nodeId(), self.incarnation())) {
-      return NodeRole.CATCHING_UP;
+      return sites().isInactive(self.nodeId()) ? NodeRole.INACTIVE : NodeRole.CATCHING_UP;
     }
     return next.primaryId() == self.nodeId() ? NodeRole.PRIMARY : NodeRole.HOT;
   }
@@ -379,11 +379,8 @@ public final class ReplicaProtocol implements AdoptedView {
     return peers.sites();
   }
 
-  /**
-   * Returns whether this node is in the inactive site, where it works much like an observer (X1).
-   */
   public boolean isInactive() {
-    return role == NodeRole.CATCHING_UP && sites().isInactive(self.nodeId());
+    return role == NodeRole.INACTIVE;
   }
 
   public boolean isMember() {
@@ -392,7 +389,7 @@ public final class ReplicaProtocol implements AdoptedView {
 
   @Override
   public boolean isOutside() {
-    return role == NodeRole.CATCHING_UP || (role == NodeRole.OBSERVER && view.version() > 0);
+    return view.version() > 0 && !isMember();
   }
 
   /** Returns whether this node replicates records from a primary. */

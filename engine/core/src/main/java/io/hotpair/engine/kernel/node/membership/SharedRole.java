@@ -26,7 +26,6 @@ public final class SharedRole {
   private volatile long committed;
   private volatile boolean isMemberSilent;
   private volatile boolean isWarm;
-  private volatile boolean isInactive;
   private volatile boolean hasSpaceForLinks = true;
 
   /** The number of sessions that this node answers at each address. */
@@ -225,15 +224,6 @@ public final class SharedRole {
    */
   public boolean isMemberSilent() {
     return isMemberSilent;
-  }
-
-  public void isInactive(boolean value) {
-    isInactive = value;
-  }
-
-  /** Returns whether this node is in the inactive site (X1). */
-  public boolean isInactive() {
-    return isInactive;
   }
 
   /** Notes that the warm-up has finished, or that the node has no warm-up. Thread-safe. */

@@ -2,7 +2,6 @@ package io.hotpair.engine.kernel.node.sessions;
 
 import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.model.Capacity;
-import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
@@ -307,8 +306,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
    * in time for the first answer.
    */
   private SessionEgress queryEgress(long sessionId) {
-    boolean isObserving = sharedRole.role() == NodeRole.OBSERVER || sharedRole.isInactive();
-    if (!isObserving || egresses.containsKey(sessionId)) {
+    if (!sharedRole.role().isBystander() || egresses.containsKey(sessionId)) {
       return egresses.get(sessionId);
     }
     for (Session session : sessions) {

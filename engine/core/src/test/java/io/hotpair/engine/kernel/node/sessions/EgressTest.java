@@ -93,10 +93,9 @@ class EgressTest {
   void shouldOpenAChannelForAQueryOnlyOnAnObserverOrInTheInactiveSite() {
     sharedRole.set(NodeRole.CATCHING_UP, 0, false, false);
     answerQuery(1);
-    sharedRole.isInactive(true);
+    sharedRole.set(NodeRole.INACTIVE, 0, false, false);
     answerQuery(2);
     egress.onStateReplaced();
-    sharedRole.isInactive(false);
     sharedRole.set(NodeRole.OBSERVER, 0, false, true);
     answerQuery(3);
     assertEquals(List.of("QUERY_ANSWERED 1.2", "QUERY_ANSWERED 1.3"), sent);

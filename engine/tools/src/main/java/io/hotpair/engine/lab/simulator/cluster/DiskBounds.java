@@ -125,8 +125,8 @@ final class DiskBounds {
   private boolean exceeds(long value, long interval) {
     int factor =
         switch (node.protocol().role()) {
-          case HOT, OBSERVER -> 1;
-          case CATCHING_UP -> node.protocol().isInactive() ? 1 : JOINING_FACTOR;
+          case HOT, OBSERVER, INACTIVE -> 1;
+          case CATCHING_UP -> JOINING_FACTOR;
           case PRIMARY -> settings.primaryFactor();
           case RECOVERING -> 0; // its journal does not grow
         };
@@ -179,7 +179,7 @@ final class DiskBounds {
   }
 
   private void fail(String excess) {
-    String role = node.protocol().isInactive() ? "inactive" : node.protocol().role().toString();
+    NodeRole role = node.protocol().role();
     sim.fail(new Violation("disks-are-bounded", node.name() + " (" + role + ") " + excess));
   }
 }
