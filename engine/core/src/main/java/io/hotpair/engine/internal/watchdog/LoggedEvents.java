@@ -52,6 +52,7 @@ final class LoggedEvents implements WatchdogEvents {
   private static final String WIRE = "wire";
   private static final String BUILD = "build";
   private static final String TIMELINE = "timeline";
+  private static final String MISSING = "node.";
   private static final String LET_IN = "letIn.";
 
   private final EventLog log;
@@ -264,7 +265,7 @@ final class LoggedEvents implements WatchdogEvents {
   private void noteMissingNodes(View view, long afterNs) {
     long inactive = roster.sites().inactiveNodes(view, register.metadata().siteState());
     for (int nodeId : nodeIds) {
-      String key = "node." + nodeId;
+      String key = MISSING + nodeId;
       if (view.version() == 0
           || view.incarnationOf(nodeId) != 0
           || (inactive >>> nodeId & 1) != 0) {
@@ -392,7 +393,9 @@ final class LoggedEvents implements WatchdogEvents {
 
   @Override
   public void becameStandby(Reason cause, long atNs) {
-    notices.clear(WIRE); // The active watchdog reports pending upgrades.
+    // A standby would never learn that these are over. The active watchdog reports them.
+    notices.clear(WIRE);
+    nodeIds.forEach(nodeId -> notices.clear(MISSING + nodeId));
     if (cause instanceof Reason.RegisterMissing) {
       log.event("standsBy", "why", "The register is empty. Asking the nodes for their view.");
     } else {

@@ -140,4 +140,15 @@ class LoggedEventsTest {
     watchdog.registered(1, 7, "here", 3_000_000_000L);
     assertEquals(List.of(), keysAfter(0));
   }
+
+  @Test
+  void shouldLeaveItsNoticesToTheActiveWatchdogWhenItBecomesAStandby() {
+    LoggedEvents watchdog = startWith(ALONE);
+    watchdog.wire(new WireAwaited(5, 6, 0b10, 0), 0);
+    assertEquals(Set.of("node.1", "wire"), Set.copyOf(keysAfter(Notices.SETTLING_NS)));
+
+    watchdog.becameStandby(new Reason.RegisterSuperseded(), 0);
+
+    assertEquals(List.of(), keysAfter(Notices.SETTLING_NS));
+  }
 }
