@@ -52,6 +52,32 @@ class TakeoverFromOlderViewTest {
     assertEquals(served.volumeId(), known.volumeId());
   }
 
+  @Test
+  void shouldNotWaitForAFormerMemberThatOnlyAnEarlierCopyOfTheViewNames() {
+    StoredView later = site.directories[0].kept;
+    site.directories[0].kept =
+        new StoredView(
+            later.registerId(),
+            later.view(),
+            List.of(new Member(2, 7)),
+            later.registrations(),
+            later.forcedNodeId(),
+            later.wireVersion(),
+            later.timeline(),
+            later.lossEpoch(),
+            later.siteState());
+    TakeoverQuorum quorum =
+        new TakeoverQuorum(
+            site.register,
+            new Promises(40 * MS),
+            new Timelines(Timeline.ROOT, WatchdogEvents.NONE, 40 * MS));
+    for (FakeProcess process : site.processes) {
+      quorum.add(process.onQuestion(0, Timeline.ROOT, site.nowNs), site.nowNs);
+    }
+
+    assertEquals(later, quorum.highestView());
+  }
+
   private void grantColdStartThatIsNeverStored() {
     site.processes.forEach(process -> process.isRunning = false);
     site.run(300 * MS);

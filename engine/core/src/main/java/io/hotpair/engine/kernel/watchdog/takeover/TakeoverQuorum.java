@@ -91,8 +91,12 @@ public final class TakeoverQuorum {
   public StoredView highestView() {
     StoredView highest = isOperatorVouching ? register.kept(register.read()) : StoredView.NONE;
     for (Answer answer : promises.all()) {
-      if (answer.promise().kept().isAfter(highest)) {
-        highest = answer.promise().kept();
+      StoredView kept = answer.promise().kept();
+      // A node outside the view may have missed that its former members are no longer needed.
+      boolean isLaterCopy =
+          kept.view().equals(highest.view()) && kept.former().size() < highest.former().size();
+      if (kept.isAfter(highest) || isLaterCopy) {
+        highest = kept;
       }
     }
     return highest;
