@@ -53,6 +53,11 @@ public final class DecisionRequests extends OperatorRequests {
     return new DecisionRequests(directory, "PROMOTE", "promoted");
   }
 
+  /** Returns the request channel for keeping the history of a side that is serving (R7). */
+  public static DecisionRequests ofKeptHistories(Path directory) {
+    return new DecisionRequests(directory, "KEEP", "kept");
+  }
+
   /** Returns the request channel for accepting moved directories or a moved register. */
   public static DecisionRequests ofAcceptances(Path directory) {
     return new DecisionRequests(directory, "ACCEPT", "accepted");

@@ -55,6 +55,32 @@ final class Deciders {
     }
   }
 
+  /** Serves {@code hotpair promote --keep-history}. */
+  record KeptHistories(OperatorQueue operators) implements Decider {
+    private static final String UNCONFIRMED =
+        "the primary has not stored the decision yet, so it may not hold. Check 'hotpair status', and repeat the command";
+
+    @Override
+    public Future<Plan> plan(long nodes) {
+      return operators.query(
+          (protocol, nowNs) -> {
+            String text = protocol.history().plan(nowNs);
+            return new Plan(0, protocol.view().version(), text);
+          });
+    }
+
+    @Override
+    public Future<String> confirm(long nodes, long version) {
+      return operators
+          .query((protocol, nowNs) -> protocol.history().keep(version, nowNs))
+          .thenCompose(
+              timeline ->
+                  operators.askUntilDone(
+                      (protocol, nowNs) -> protocol.history().isStored(timeline), UNCONFIRMED))
+          .thenApply(OperatorTexts::kept);
+    }
+  }
+
   /** Serves {@code hotpair accept}. */
   record Acceptances(OperatorQueue operators) implements Decider {
     @Override

@@ -48,7 +48,7 @@ final class OperatorQueue {
     T apply(WatchdogProtocol protocol, long nowNs);
   }
 
-  private record Request(Steps steps, CompletableFuture<View> answer) {}
+  private record Request(Steps steps, String ifIncomplete, CompletableFuture<View> answer) {}
 
   /** Submits an action that takes a single step. Thread-safe. */
   CompletableFuture<View> ask(ObjLongConsumer<WatchdogProtocol> action) {
@@ -61,9 +61,14 @@ final class OperatorQueue {
 
   /** Submits work that may take several steps, such as a forced promotion. Thread-safe. */
   CompletableFuture<View> askUntilDone(Steps steps) {
+    return askUntilDone(steps, INCOMPLETE);
+  }
+
+  /** Like {@link #askUntilDone(Steps)}, with the message for work that does not finish in time. */
+  CompletableFuture<View> askUntilDone(Steps steps, String ifIncomplete) {
     CompletableFuture<View> answer = new CompletableFuture<>();
     // isClosed is read after the offer: close() may have drained the queue just before it.
-    if (!requests.offer(new Request(steps, answer)) || isClosed) {
+    if (!requests.offer(new Request(steps, ifIncomplete, answer)) || isClosed) {
       answer.completeExceptionally(new IllegalStateException("the watchdog is closed or busy"));
     }
     return answer;
@@ -113,7 +118,7 @@ final class OperatorQueue {
       if (current.steps().take(protocol, nowNs)) {
         reached = protocol.view();
       } else if (nowNs - startedAtNs >= TIMEOUT_NS) {
-        fail(new IllegalStateException(INCOMPLETE));
+        fail(new IllegalStateException(current.ifIncomplete()));
       }
     } catch (SpentDecisionException | IllegalArgumentException | IllegalStateException e) {
       fail(e);
@@ -139,7 +144,7 @@ final class OperatorQueue {
     if (reached != null) {
       succeed();
     } else if (current != null) {
-      fail(new IllegalStateException("the watchdog was closed, and " + INCOMPLETE));
+      fail(new IllegalStateException("the watchdog was closed, and " + current.ifIncomplete()));
     }
     isClosed = true;
     while (!requests.isEmpty()) {

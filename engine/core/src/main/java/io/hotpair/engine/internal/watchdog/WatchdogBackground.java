@@ -26,6 +26,7 @@ final class WatchdogBackground implements Agent {
   private final SwitchRequests switches;
   private final WireRequests rises;
   private final DecisionRequests promotions;
+  private final DecisionRequests keptHistories;
   private final DecisionRequests acceptances;
   private final OperatorQueue operators;
   private final EventLog log;
@@ -47,9 +48,11 @@ final class WatchdogBackground implements Agent {
     switches = new SwitchRequests(directory);
     rises = new WireRequests(directory);
     promotions = DecisionRequests.ofPromotions(directory);
+    keptHistories = DecisionRequests.ofKeptHistories(directory);
     acceptances = DecisionRequests.ofAcceptances(directory);
     try {
       promotions.withdraw();
+      keptHistories.withdraw();
       acceptances.withdraw();
       moves.withdraw();
       switches.withdraw();
@@ -67,6 +70,7 @@ final class WatchdogBackground implements Agent {
     switches.serve((step, site) -> Deciders.onSwitch(operators, step, site), log);
     rises.serve(operators::raiseWire, log);
     promotions.serve(new Deciders.Promotions(operators), log);
+    keptHistories.serve(new Deciders.KeptHistories(operators), log);
     acceptances.serve(new Deciders.Acceptances(operators), log);
     return 0;
   }

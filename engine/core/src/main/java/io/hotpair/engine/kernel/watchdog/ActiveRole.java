@@ -330,9 +330,10 @@ final class ActiveRole implements Role {
     Invariants.check(roles.isActive(), "only the active watchdog changes the view");
     View current = view.get();
     boolean startsTimeline =
-        grant.reason() != GrantReason.ROLL_CALL
-            && AcceptanceRule.isDue(
-                register.metadata(), grant.next().members(), cluster.timelines());
+        grant.reason() == GrantReason.HISTORY_KEPT
+            || (grant.reason() != GrantReason.ROLL_CALL
+                && AcceptanceRule.isDue(
+                    register.metadata(), grant.next().members(), cluster.timelines()));
     boolean needsEpoch = startsTimeline && grant.next().epoch() == current.epoch();
     View next = needsEpoch ? NextView.inNextEpoch(grant.next()) : grant.next();
     Invariants.check(next.version() > current.version(), "view versions only rise");

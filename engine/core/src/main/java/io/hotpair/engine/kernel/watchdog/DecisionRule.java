@@ -18,7 +18,7 @@ final class DecisionRule {
   /** Checks that the view version named in a decision refers to the current view. */
   static void checkVersion(OperatorDecision decision, CurrentView view) {
     if (!view.isCurrent(decision.version())) {
-      throw new SpentDecisionException(OperatorTexts.otherVersion(decision, view.get()));
+      throw new SpentDecisionException(OperatorTexts.otherVersion(decision.version(), view.get()));
     }
   }
 

@@ -55,6 +55,7 @@ public final class WatchdogProtocol {
   private final Timelines timelines;
   private final OperatorActions operator;
   private final SiteActions sites;
+  private final HistoryActions history;
   private final LastSeenRecorder lastSeen;
 
   /** Validates the timings, and initializes the watchdog from the register's content. */
@@ -76,6 +77,7 @@ public final class WatchdogProtocol {
     roles = new Roles(ports, cluster, roster, timings, nowNs);
     operator = new OperatorActions(ports, cluster, roles);
     sites = new SiteActions(cluster, roles);
+    history = new HistoryActions(ports, cluster, roles);
   }
 
   /** Sets the tie-breaker between equally advanced successors. The default is the lowest id. */
@@ -381,6 +383,11 @@ public final class WatchdogProtocol {
     sizes.add(new TableSize("former members", register.former().size(), nodes.all().length));
     sizes.add(cluster.registerCheck().tableSize());
     return sizes;
+  }
+
+  /** An operator's return to an abandoned history. */
+  public HistoryActions history() {
+    return history;
   }
 
   /** The sites, and the switch between them. */

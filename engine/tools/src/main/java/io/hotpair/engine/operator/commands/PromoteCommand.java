@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** Asks the running watchdog for a forced promotion. */
 @Command(
@@ -14,7 +15,7 @@ import picocli.CommandLine.Option;
           + " Committed operations that only other nodes have are LOST.",
       "Run it on the host of the blocked watchdog, with that watchdog's settings. It shows what"
           + " would be lost, and asks for confirmation. It does nothing unless the watchdog is"
-          + " blocked."
+          + " blocked, or you pass --keep-history."
     })
 public final class PromoteCommand extends DecisionCommand {
   @Option(
@@ -25,9 +26,21 @@ public final class PromoteCommand extends DecisionCommand {
               + " journal.")
   private String node;
 
+  @Option(
+      names = "--keep-history",
+      description =
+          "Record that you have returned to this side, which is serving, after another side was promoted. Without it, that side's history replaces this one when it returns.")
+  private boolean keepsHistory;
+
   @Override
   DecisionRequests requests(Path directory) {
-    return DecisionRequests.ofPromotions(directory);
+    if (keepsHistory && node != null) {
+      throw new ParameterException(
+          spec.commandLine(), "--keep-history keeps the primary. Omit --node");
+    }
+    return keepsHistory
+        ? DecisionRequests.ofKeptHistories(directory)
+        : DecisionRequests.ofPromotions(directory);
   }
 
   @Override

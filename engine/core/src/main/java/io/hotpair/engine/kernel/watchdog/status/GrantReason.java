@@ -37,5 +37,7 @@ public enum GrantReason {
    */
   SITE_STATE,
   /** The members of the other site were dropped, which ends a site switch or its reversal. */
-  SITE_ACTIVATED
+  SITE_ACTIVATED,
+  /** An operator has chosen this side's history over an abandoned one. A timeline starts. */
+  HISTORY_KEPT
 }

@@ -15,7 +15,27 @@ public final class OperatorTexts {
   public static final String NOT_ACTIVE =
       "this watchdog is a standby. Run the command on the active watchdog's host";
 
+  public static final String NOTHING_TO_KEEP =
+      "--keep-history needs a side that is serving, and knows of no other history. If 'hotpair status' shows that the watchdog is blocked, or a conflict, run 'hotpair promote' without that option";
+
   private OperatorTexts() {}
+
+  /** Describes what {@code hotpair promote --keep-history} would do (R7). */
+  public static String keepPlan(int primaryId, Position end) {
+    return BlockerTexts.format(
+        """
+        Node %d is serving as the primary, and its journal ends at %s.
+        This keeps that history and its members. Every operation that only a side which was promoted meanwhile has is LOST to this cluster. The service learns of that loss.
+        Keep the nodes and watchdogs of that side stopped, or both sides will serve. If they return anyway, both sides report TIMELINE_CONFLICT, and neither discards anything.""",
+        primaryId, at(end));
+  }
+
+  /** Returns the message that confirms {@link #keepPlan}. */
+  public static String kept(View view) {
+    return BlockerTexts.format(
+        "kept: this side's history continues in view %s, epoch %s. Restart the clients and gateways that have used the other side.",
+        ViewNumbers.format(view.version()), ViewNumbers.format(view.epoch()));
+  }
 
   /**
    * Returns a multi-line description of why the watchdog is blocked, and of what a forced promotion
@@ -157,7 +177,7 @@ public final class OperatorTexts {
     }
     return state.isActive()
         ? "the watchdog is not blocked, so there is nothing to decide. To change the primary"
-            + " without loss, run 'hotpair move'"
+            + " without loss, run 'hotpair move'. If you have returned to this side after the promotion of another, run 'hotpair promote --keep-history'"
         : NOT_ACTIVE;
   }
 
@@ -194,10 +214,10 @@ public final class OperatorTexts {
     return what + BlockerTexts.describe(blocker);
   }
 
-  public static String otherVersion(OperatorDecision decision, View view) {
+  public static String otherVersion(long version, View view) {
     return BlockerTexts.format(
         "the decision was made for view %s, but the current view is %s. Nothing was changed",
-        ViewNumbers.format(decision.version()), ViewNumbers.format(view.version()));
+        ViewNumbers.format(version), ViewNumbers.format(view.version()));
   }
 
   public static String unknownVersion(OperatorDecision decision, View view) {

@@ -27,6 +27,7 @@ import java.util.List;
  *   COLD_START                     later         the most advanced  the primary only
  *   TAKEN_OVER                     same          same               same
  *   FORCED                         the ballot's  the forced node    the primary only
+ *   HISTORY_KEPT                   next          same               same
  *   SITE_STATE                     same          same               same
  *   SITE_ACTIVATED                 same          same               those of the primary's site
  * </pre>
@@ -78,6 +79,11 @@ public final class NextView {
    */
   static Verdict.Grant admissionRefused(View view, Member newcomer) {
     return same(view, GrantReason.ADMISSION_REFUSED, newcomer.nodeId());
+  }
+
+  /** The caller starts a timeline with this view, which gives it its epoch. */
+  public static Verdict.Grant historyKept(View view) {
+    return same(view, GrantReason.HISTORY_KEPT, view.primaryId());
   }
 
   static Verdict.Grant rollCall(View view) {

@@ -41,6 +41,7 @@ public enum Situation {
   VIEW_CHANGE_DURING_CLAIM("the view changes while an in-process client holds a claim"),
   BLACKOUT("all hosts lose power at once"),
   FORCED_PROMOTION("an operator promotes a stale node"),
+  HISTORY_KEPT("an operator keeps the history of a side that is serving"),
   LOSS_REPORTED("the service learns that history may be lost"),
   LINK_STOPPED("a link stops"),
   LINK_CONFIRMS_LESS("a link confirms fewer outputs than its source has released"),

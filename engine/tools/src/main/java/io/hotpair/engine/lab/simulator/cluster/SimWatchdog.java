@@ -393,6 +393,23 @@ public final class SimWatchdog {
   }
 
   /** Returns whether this watchdog is in a site. */
+  /** Runs {@code hotpair promote --keep-history}, and returns whether a timeline has started. */
+  public boolean keepHistory() {
+    try {
+      if (isUp) {
+        sim.line(name, protocol.history().plan(monotonicNs()));
+        protocol.history().keep(protocol.view().version(), monotonicNs());
+        sim.event(name, "keeps its history");
+        return true;
+      }
+    } catch (IllegalStateException e) {
+      sim.line(name, "keeps nothing: " + e.getMessage());
+    } catch (SimulatedCrash crash) {
+      crash(random.about(sim.parameters().meanDownNs()));
+    }
+    return false;
+  }
+
   public boolean isIn(Site site) {
     return site.has(ProcessIds.watchdog(turn));
   }

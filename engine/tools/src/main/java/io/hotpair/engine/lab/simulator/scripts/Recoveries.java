@@ -111,6 +111,17 @@ public final class Recoveries {
     }
   }
 
+  /** The serving side starts a timeline under load (R7). That may lose none of its operations. */
+  void keepHistory() {
+    settle();
+    sim.require(() -> sim.watchdog().keepHistory());
+    sim.reach(Situation.HISTORY_KEPT);
+    sim.runFor(random.about(MEAN_PAUSE_NS / 8));
+    if (random.happens(0.3)) {
+      restartPrimary();
+    }
+  }
+
   void bringBack() {
     while (!returns.isEmpty()) {
       returns.remove(random.below(returns.size())).run();

@@ -169,6 +169,9 @@ public final class SiteChanges {
       recoveries.loseSite(lost);
       forEachLink(sim.network()::reconnect);
       recoveries.bringBack();
+      if (random.happens(0.5)) {
+        recoveries.keepHistory();
+      }
     }
     recoveries.settle();
   }
