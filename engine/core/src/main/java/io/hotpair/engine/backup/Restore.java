@@ -86,7 +86,8 @@ public final class Restore {
     }
     for (WatchdogSettings watchdog : plan.watchdogs()) {
       context.diskHook.beforeChanging(SourceNode.directoryOf(watchdog.all()));
-      RestoredRegister.create(watchdog, plan.clusterId(watchdog.all()), plan.id().registerId());
+      RestoredRegister.create(
+          watchdog, plan.clusterId(watchdog.all()), plan.id().registerId(), plan.id().site());
     }
     // This comes last, because a repeated restore refuses a complete directory.
     for (NodeDirectory directory : directories) {

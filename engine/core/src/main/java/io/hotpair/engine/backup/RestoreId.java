@@ -7,6 +7,8 @@ import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,9 +23,12 @@ import java.util.stream.Stream;
  *     points.
  * @param lineages the lineage part of each original cluster's id, in the order of the system's
  *     components.
+ * @param site the site in which the new cluster starts. It is empty without sites, and in the ids
+ *     of release 0.4.0.
  */
-record RestoreId(int nonce, int ballot, int points, List<Integer> lineages) {
-  private static final Pattern FORMAT = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{8}){3,}");
+record RestoreId(int nonce, int ballot, int points, List<Integer> lineages, String site) {
+  private static final Pattern FORMAT =
+      Pattern.compile("([0-9a-f]{8}(?:-[0-9a-f]{8}){3,})(?:\\.([\\w-]+))?");
 
   /**
    * The number of ballots that a restored cluster skips, because the original cluster may have used
@@ -35,7 +40,7 @@ record RestoreId(int nonce, int ballot, int points, List<Integer> lineages) {
 
   private static final int FIXED_PARTS = 3;
 
-  static RestoreId create(Collection<RestorePoint> points) {
+  static RestoreId create(Collection<RestorePoint> points, String site) {
     long registerId = 0;
     for (RestorePoint point : points) {
       BackupManifest manifest = point.manifest();
@@ -48,13 +53,20 @@ record RestoreId(int nonce, int ballot, int points, List<Integer> lineages) {
     List<Integer> lineages =
         points.stream().map(point -> Lineage.of(point.manifest().source().clusterId())).toList();
     return new RestoreId(
-        new SecureRandom().nextInt(), (int) (registerId >>> Integer.SIZE), hash(points), lineages);
+        new SecureRandom().nextInt(),
+        (int) (registerId >>> Integer.SIZE),
+        hash(points),
+        lineages,
+        site);
   }
 
   static RestoreId parse(String text, int clusters) {
+    Matcher id = FORMAT.matcher(text);
     List<Integer> parts =
-        FORMAT.matcher(text).matches()
-            ? Stream.of(text.split("-")).map(part -> Integer.parseUnsignedInt(part, 16)).toList()
+        id.matches()
+            ? Stream.of(id.group(1).split("-"))
+                .map(part -> Integer.parseUnsignedInt(part, 16))
+                .toList()
             : List.of();
     if (parts.size() != FIXED_PARTS + clusters
         || Ballot.base((long) parts.get(1) << Integer.SIZE) <= 0) {
@@ -64,7 +76,11 @@ record RestoreId(int nonce, int ballot, int points, List<Integer> lineages) {
           text);
     }
     return new RestoreId(
-        parts.get(0), parts.get(1), parts.get(2), parts.subList(FIXED_PARTS, parts.size()));
+        parts.get(0),
+        parts.get(1),
+        parts.get(2),
+        parts.subList(FIXED_PARTS, parts.size()),
+        Objects.requireNonNullElse(id.group(2), ""));
   }
 
   boolean isFor(Collection<RestorePoint> others) {
@@ -106,6 +122,6 @@ record RestoreId(int nonce, int ballot, int points, List<Integer> lineages) {
   public String toString() {
     return Stream.concat(Stream.of(nonce, ballot, points), lineages.stream())
         .map(part -> String.format(Locale.ROOT, "%08x", part))
-        .collect(Collectors.joining("-"));
+        .collect(Collectors.joining("-", "", site.isEmpty() ? "" : "." + site));
   }
 }

@@ -4,10 +4,13 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.internal.host.Host;
+import io.hotpair.engine.internal.host.SiteSettings;
 import io.hotpair.engine.internal.host.TopologySettings;
 import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.internal.watchdog.RestoredRegister;
 import io.hotpair.engine.internal.watchdog.WatchdogSettings;
+import io.hotpair.engine.kernel.model.Site;
+import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.OutputStreams;
 import io.hotpair.engine.kernel.state.ReplicatedState;
@@ -17,6 +20,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,8 +58,18 @@ record RestorePlan(
     List<String> warnings = new ArrayList<>();
     Map<String, RestorePoint> points =
         context.nodes.isEmpty() ? Map.of() : choosePoints(context, warnings::add);
-    return new RestorePlan(
-        chooseId(context, points.values()), clusterNames(context), points, watchdogs, warnings);
+    RestoreId id = chooseId(context, points.values());
+    watchdogs.forEach(watchdog -> requireSite(id, watchdog.roster().sites()));
+    return new RestorePlan(id, clusterNames(context), points, watchdogs, warnings);
+  }
+
+  private static void requireSite(RestoreId id, Sites sites) {
+    if (!id.site().isEmpty()
+        && sites.all().stream().noneMatch(site -> site.name().equals(id.site()))) {
+      throw BackupException.refusal(
+          "The restore id names the site '%s', which hotpair.sites lacks. Nothing was written. Use the same hotpair.sites on every host.",
+          id.site());
+    }
   }
 
   long clusterId(Settings process) {
@@ -165,7 +180,7 @@ record RestorePlan(
                 + " Restore the node with the lowest id first, and pass the id that it prints with"
                 + " --restore-id. To begin with another node, pass '--restore-id new' there.");
       }
-      return RestoreId.create(points);
+      return RestoreId.create(points, siteOfFirstNode(context));
     }
     RestoreId id = RestoreId.parse(context.restoreId, clusterNames(context).size());
     if (!points.isEmpty() && !id.isFor(points)) {
@@ -175,6 +190,13 @@ record RestorePlan(
           id);
     }
     return id;
+  }
+
+  /** The new cluster starts where its restore begins, because the other site may be lost. */
+  private static String siteOfFirstNode(RestoreContext context) {
+    Settings first = Collections.min(context.nodes, Comparator.comparingInt(RestorePlan::nodeId));
+    Site site = SiteSettings.of(first).of(nodeId(first));
+    return site == null ? "" : site.name();
   }
 
   private static boolean includesFirstNode(RestoreContext context) {

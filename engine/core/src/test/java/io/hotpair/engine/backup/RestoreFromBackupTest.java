@@ -63,6 +63,10 @@ class RestoreFromBackupTest extends BackupFixture {
     assertRefused("not an empty", () -> Restore.run(context.get().watchdog(in(node.directory))));
     assertRefused("two processes", () -> Restore.run(context.get().watchdog(in(empty))));
     assertRefused("not a restore id", () -> Restore.run(context.get().restoreId("7")));
+    String ofWest = "40000000-77359409-00000000-00000001.west";
+    assertRefused(
+        "names the site 'west'",
+        () -> Restore.run(new RestoreContext().restoreId(ofWest).watchdog(in(empty))));
     assertRefused("no complete backup", () -> Restore.run(context.get().from(node.directory)));
     Settings renamed = in(empty).with(Setting.CLUSTER, "other");
     assertRefused("original name", () -> Restore.run(from(backup).node(renamed)));

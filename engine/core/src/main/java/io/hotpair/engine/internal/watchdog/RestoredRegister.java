@@ -5,8 +5,10 @@ import io.hotpair.engine.kernel.model.Ballot;
 import io.hotpair.engine.kernel.model.ClusterMetadata;
 import io.hotpair.engine.kernel.model.LastSeen;
 import io.hotpair.engine.kernel.model.Position;
+import io.hotpair.engine.kernel.model.ProcessIds;
 import io.hotpair.engine.kernel.model.Site;
 import io.hotpair.engine.kernel.model.Sites;
+import io.hotpair.engine.kernel.watchdog.registration.Roster;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.disk.DurableFiles;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.stream.IntStream;
 
 /**
  * Creates the register of a restored cluster (B2). The register's view lists every node of one site
@@ -44,8 +47,12 @@ public final class RestoredRegister {
   /**
    * Writes the register into the watchdog's directory. The directory must already be on the host
    * and at the path where the watchdog will run.
+   *
+   * @param siteName the site in which the cluster starts. If it is empty, the cluster starts with
+   *     the lowest node id and the first watchdog.
    */
-  public static void create(WatchdogSettings settings, long clusterId, long registerId)
+  public static void create(
+      WatchdogSettings settings, long clusterId, long registerId, String siteName)
       throws IOException {
     Path directory = settings.directory().toAbsolutePath();
     Topology topology = settings.host().topology();
@@ -56,18 +63,27 @@ public final class RestoredRegister {
       nodeIds.forEach(nodeId -> seen.set(nodeId, FIRST_RECORD));
       seen.flush();
     }
+    Sites sites = settings.roster().sites();
+    boolean isNamed = !siteName.isEmpty();
+    Site site = isNamed ? sites.named(siteName) : sites.of(nodeIds.first());
     // Only one watchdog may start as the active one. A standby gets an empty register.
     RegisterFile.make(
         directory.resolve(REGISTER),
         RegisterLayout.header(settings.all().get(Setting.CLUSTER), nodeIds, clusterId),
-        settings.roster().number() == 0
-            ? firstSlot(registerId, nodeIds, settings.roster().sites())
+        settings.roster().number() == (isNamed ? firstWatchdogOf(site, settings.roster()) : 0)
+            ? firstSlot(registerId, nodeIds, site)
             : RegisterSlot.ofNew(0),
         FileRegister.finder(topology.host(Topology.WATCHDOG_ID), settings.isVolumeSingle()));
   }
 
-  private static RegisterSlot firstSlot(long registerId, SortedSet<Integer> nodeIds, Sites sites) {
-    Site active = sites.of(nodeIds.first());
+  private static int firstWatchdogOf(Site site, Roster roster) {
+    return IntStream.range(0, roster.watchdogs())
+        .filter(number -> site.has(ProcessIds.watchdog(number)))
+        .findFirst()
+        .orElse(0);
+  }
+
+  private static RegisterSlot firstSlot(long registerId, SortedSet<Integer> nodeIds, Site active) {
     long first = Ballot.base(registerId) + 1;
     List<Member> members =
         nodeIds.stream()
@@ -76,7 +92,7 @@ public final class RestoredRegister {
             .toList();
     return new RegisterSlot(
         0,
-        new View(first, first, nodeIds.first(), members),
+        new View(first, first, members.get(0).nodeId(), members),
         List.of(),
         SlotMetadata.ofNew(registerId, ClusterMetadata.NEW.with(first, null)));
   }

@@ -21,12 +21,17 @@ class RestoredRegisterTest {
       delimiter = '|',
       textBlock =
           """
-      0 | ''                                   | [0, 1, 2]
-      0 | a = 0 1 watchdog-0, b = 2 watchdog-1 | [0, 1]
-      1 | a = 0 1 watchdog-0, b = 2 watchdog-1 | []
+      0 | ''                                   | '' | [0, 1, 2]
+      0 | a = 0 1 watchdog-0, b = 2 watchdog-1 | '' | [0, 1]
+      1 | a = 0 1 watchdog-0, b = 2 watchdog-1 | '' | []
+      0 | a = 0 1 watchdog-0, b = 2 watchdog-1 | a  | [0, 1]
+      0 | a = 0 1 watchdog-0, b = 2 watchdog-1 | b  | []
+      1 | a = 0 1 watchdog-0, b = 2 watchdog-1 | b  | [2]
+      1 | a = 0 1 watchdog-1, b = 2 watchdog-0 | a  | [0, 1]
+      0 | a = 0 1 watchdog-0 watchdog-1, b = 2 | b  | [2]
       """)
-  void shouldGiveOnlyTheFirstWatchdogAViewOfOneSite(int watchdogId, String sites, String members)
-      throws IOException {
+  void shouldGiveOnlyOneWatchdogAViewOfOneSite(
+      int watchdogId, String sites, String site, String members) throws IOException {
     Settings settings =
         Settings.defaults()
             .with(Setting.CLUSTER, "demo")
@@ -37,7 +42,7 @@ class RestoredRegisterTest {
             .with(Setting.WATCHDOG_ID, watchdogId)
             .with(Setting.SITES, sites);
 
-    RestoredRegister.create(WatchdogSettings.read(settings), 7, 1);
+    RestoredRegister.create(WatchdogSettings.read(settings), 7, 1, site);
 
     try (FileRegister register =
         FileRegister.open(directory.resolve("register"), "demo", new TreeSet<>(List.of(0, 1, 2)))) {
