@@ -2,6 +2,7 @@ package io.hotpair.engine.lab.drill;
 
 import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -20,6 +21,8 @@ import io.hotpair.engine.lab.harness.Site;
 import io.hotpair.engine.lab.harness.Testbed;
 import io.hotpair.engine.lab.harness.network.LinkState;
 import io.hotpair.engine.lab.harness.network.NetworkLab;
+import io.hotpair.engine.operator.console.RealPrometheus;
+import io.hotpair.testing.Await;
 import io.hotpair.testing.Processes;
 import io.hotpair.testing.Program;
 import io.hotpair.testing.Program.Result;
@@ -45,6 +48,7 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of sites.md with real processes, 30 ms apart, under clients of each kind. */
@@ -138,6 +142,140 @@ class SitesIT {
           switchBothWays();
           loseEast();
         });
+  }
+
+  @Test
+  void shouldPageForASilentSiteAndForALaggingOne() throws IOException {
+    RealPrometheus.assumeAvailable();
+    withBothSites(
+        () -> {
+          processes.start("console", launch(Site.WATCHDOG, "console --port 8420"));
+          RealPrometheus prometheus =
+              closedLater(
+                  new RealPrometheus(
+                      directory, testbed.lab().prefix(Site.WATCHDOG), List.of("127.0.0.1:8420")));
+          prometheus.awaitAnswer("hotpair_site_active == 1", "east", true);
+          prometheus.awaitAnswer("hotpair_site_lag_records == 0", "west", true);
+          for (String panel : RealPrometheus.dashboard()) {
+            if (panel.contains("hotpair_site_")) {
+              prometheus.awaitAnswer(panel, "west", true);
+            }
+          }
+          String silent = RealPrometheus.firing("HotpairInactiveNodeMissing");
+          String behind = RealPrometheus.firing("HotpairSiteBehind");
+
+          // Without operations there is no lag, so only the heartbeats show the cut.
+          testbed.lab().links(SiteDrill::areDistant, LinkState.CUT);
+          prometheus.awaitAnswer(silent, "alertname", true);
+          assertContains(prometheus.ask(behind), "\"result\":[]");
+          SiteDrill.connectSites(testbed.lab());
+          prometheus.awaitAnswer(silent, "\"result\":[]", true);
+
+          testbed
+              .lab()
+              .links(
+                  (one, other) ->
+                      SiteDrill.areDistant(one, other)
+                          && one.startsWith("node-")
+                          && other.startsWith("node-"),
+                  LinkState.CUT);
+          submit();
+          prometheus.awaitAnswer(behind, "west", true);
+          assertContains(prometheus.ask("hotpair_site_lag_records > 0"), "west");
+          assertContains(prometheus.ask(silent), "\"result\":[]");
+          SiteDrill.connectSites(testbed.lab());
+          prometheus.awaitAnswer(behind, "\"result\":[]", true);
+        });
+  }
+
+  @Test
+  void shouldKeepTheOldHistoryAfterADeliberateReturn() throws IOException {
+    withBothSites(
+        () -> {
+          client.close();
+          kill(EAST);
+          confirm(WEST_WATCHDOG, commandWith("promote"));
+          pair.await(
+              "west serves",
+              () ->
+                  pair.observer().role(2).equals("primary")
+                      || pair.observer().role(3).equals("primary"));
+          kill(WEST);
+          EAST.forEach(pair.fleet()::start);
+          connect(pair.site().clientSettings());
+          trade("full redundancy", () -> succeeds(Site.WATCHDOG, "status --check"));
+
+          assertContains(confirm(Site.WATCHDOG, commandWith("--keep-history")), "kept:");
+          trade("full redundancy", () -> succeeds(Site.WATCHDOG, "status --check"));
+          WEST.forEach(pair.fleet()::start);
+
+          trade(
+              "the conflict is reported",
+              () -> run(Site.WATCHDOG, "status").out().contains("TIMELINE_CONFLICT"));
+          submit();
+          assertEquals(sent, count);
+          for (String name : List.of("node-0", "node-1", "node-2", "node-3")) {
+            assertFalse(Files.exists(pair.directoryOf(name).resolve("given-up")), name);
+          }
+        });
+  }
+
+  @Test
+  void shouldBackUpAndRestoreInTheSecondSiteAlone() throws IOException {
+    withBothSites(
+        () -> {
+          long before = count;
+          trade("west has more", () -> count > before + 200);
+          client.close();
+          String backup = directory.resolve("backup").toString();
+          launch("node-2", "backup --to " + backup).expect(0);
+          kill(EAST);
+          kill(WEST);
+          for (String name : WEST) {
+            Files.move(pair.directoryOf(name), directory.resolve(name + ".old"));
+          }
+
+          String first = launch("node-3", commandWith("restore").replace("DIR", backup)).expect(0);
+          String id = " --restore-id " + first.split("restore id: ", -1)[1].split("\\s", -1)[0];
+          launch("node-2", "restore --from " + backup + id).expect(0);
+          launch(WEST_WATCHDOG, "restore --watchdog" + id).expect(0);
+          WEST.forEach(pair.fleet()::start);
+
+          connect(pair.site().clientSettings());
+          count = before;
+          trade("full redundancy", () -> succeeds(WEST_WATCHDOG, "status --check"));
+        });
+  }
+
+  /** Runs a test in the client's namespace, once west has caught up. */
+  private void withBothSites(Executable test) throws IOException {
+    openSites();
+    processes = closedLater(new Processes(directory));
+    assertTimeoutPreemptively(
+        LIMIT,
+        () -> {
+          testbed.enterClient();
+          Stream.concat(EAST.stream(), WEST.stream()).forEach(pair.fleet()::start);
+          pair.await("the first view", () -> pair.observer().members() == 2);
+          connect(pair.site().clientSettings());
+          trade("west is ready", () -> succeeds(Site.WATCHDOG, commandWith("--dry-run")));
+          test.execute();
+        });
+  }
+
+  private void kill(List<String> names) {
+    names.forEach(name -> pair.fleet().process(name).kill());
+    pair.await(
+        names + " end",
+        () -> names.stream().noneMatch(name -> pair.fleet().process(name).isAlive()));
+  }
+
+  /** Confirms a command's plan once there is one, and returns the output. */
+  private String confirm(String host, String command) {
+    String hint = "repeat the command with ";
+    String plan =
+        Await.COMMANDS.state(() -> launch(host, command).run().err(), err -> err.contains(hint));
+    return launch(host, command + " " + plan.split(hint, -1)[1].strip()).expect(0);
   }
 
   private void gainWest() throws IOException {
@@ -251,9 +389,7 @@ class SitesIT {
       assertTrue(count < inEast, count + " is an answer from east, which had " + inEast);
     }
 
-    EAST.forEach(name -> pair.fleet().process(name).kill());
-    pair.await(
-        "east ends", () -> EAST.stream().noneMatch(name -> pair.fleet().process(name).isAlive()));
+    kill(EAST);
     SiteDrill.connectSites(testbed.lab());
     EAST.forEach(pair.fleet()::start);
     trade("east follows", () -> succeeds(WEST_WATCHDOG, "switch --to east --dry-run"));

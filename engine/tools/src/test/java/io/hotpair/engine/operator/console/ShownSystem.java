@@ -155,9 +155,9 @@ final class ShownSystem implements AutoCloseable {
     return lab.address(host) + ":" + PORT;
   }
 
-  /** Starts a program on the viewer host. */
-  void view(String... command) throws IOException {
-    processes.start(command[0], Program.of(lab.prefix(VIEWER), command));
+  /** Returns the command that runs a program on the viewer host. */
+  List<String> onViewer() {
+    return lab.prefix(VIEWER);
   }
 
   /** Runs a program on the viewer host, and returns its output. */
