@@ -8,6 +8,7 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.CompositeAgent;
+import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -39,6 +40,10 @@ final class DriverTurns {
 
   private final SteadyInvoker invoker;
   private final TurnClock clock;
+
+  /** The clock with which the sockets note irregularities. A test may have replaced it. */
+  private final NanoClock driverClock;
+
   private final ReadySockets sockets;
   private final LongSupplier movedBytes;
   private final Agent sender;
@@ -52,10 +57,15 @@ final class DriverTurns {
 
   /** {@code movedBytes} returns the total that the driver has sent and received. */
   DriverTurns(
-      SteadyInvoker invoker, TurnClock clock, ReadySockets sockets, LongSupplier movedBytes) {
+      SteadyInvoker invoker,
+      TurnClock clock,
+      NanoClock driverClock,
+      ReadySockets sockets,
+      LongSupplier movedBytes) {
     this.movedBytes = movedBytes;
     this.invoker = invoker;
     this.clock = clock;
+    this.driverClock = driverClock;
     this.sockets = sockets;
     Agent[] agents = partsOf(invoker.agent());
     sender = agents[0];
@@ -141,7 +151,7 @@ final class DriverTurns {
     }
     return nowNs - conductedNs >= CONDUCT_NS
         || nowNs - lightFromNs < 0
-        || sockets.needsConductor(nowNs);
+        || sockets.needsConductor(driverClock.nanoTime());
   }
 
   private int receive(boolean isCalm) {

@@ -143,7 +143,11 @@ final class EmbeddedDriver implements AutoCloseable {
     AtomicCounter sent = counters.get(SystemCounterDescriptor.BYTES_SENT);
     AtomicCounter received = counters.get(SystemCounterDescriptor.BYTES_RECEIVED);
     return new DriverTurns(
-        invoker, turnClock, sockets, () -> sent.getPlain() + received.getPlain());
+        invoker,
+        turnClock,
+        driver.context().nanoClock(),
+        sockets,
+        () -> sent.getPlain() + received.getPlain());
   }
 
   StreamBudget budget() {
