@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -59,7 +58,12 @@ record RestorePlan(
     Map<String, RestorePoint> points =
         context.nodes.isEmpty() ? Map.of() : choosePoints(context, warnings::add);
     RestoreId id = chooseId(context, points.values());
-    watchdogs.forEach(watchdog -> requireSite(id, watchdog.roster().sites()));
+    for (WatchdogSettings watchdog : watchdogs) {
+      // A system may have components without sites.
+      if (context.system == null || watchdog.roster().sites().exist()) {
+        requireSite(id, watchdog.roster().sites());
+      }
+    }
     return new RestorePlan(id, clusterNames(context), points, watchdogs, warnings);
   }
 
@@ -194,9 +198,12 @@ record RestorePlan(
 
   /** The new cluster starts where its restore begins, because the other site may be lost. */
   private static String siteOfFirstNode(RestoreContext context) {
-    Settings first = Collections.min(context.nodes, Comparator.comparingInt(RestorePlan::nodeId));
-    Site site = SiteSettings.of(first).of(nodeId(first));
-    return site == null ? "" : site.name();
+    return context.nodes.stream()
+        .sorted(Comparator.comparingInt(RestorePlan::nodeId))
+        .flatMap(node -> Stream.ofNullable(SiteSettings.of(node).of(nodeId(node))))
+        .map(Site::name)
+        .findFirst()
+        .orElse("");
   }
 
   private static boolean includesFirstNode(RestoreContext context) {

@@ -64,7 +64,7 @@ public final class RestoredRegister {
       seen.flush();
     }
     Sites sites = settings.roster().sites();
-    boolean isNamed = !siteName.isEmpty();
+    boolean isNamed = sites.exist() && !siteName.isEmpty();
     Site site = isNamed ? sites.named(siteName) : sites.of(nodeIds.first());
     // Only one watchdog may start as the active one. A standby gets an empty register.
     RegisterFile.make(

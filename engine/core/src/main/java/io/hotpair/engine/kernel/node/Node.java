@@ -330,8 +330,6 @@ public final class Node implements AutoCloseable {
       onTick(nowNs);
       work += pipeline.journal(nowNs);
     }
-    // Clients must learn of a new timeline before they get its first answer (R7).
-    protocol.sites().onJournal(ports.journal().epochs());
     work += pipeline.replicateAndCommit(nowNs);
     pipeline.budget().begin();
     work += catchUp.poll(nowNs);

@@ -22,6 +22,7 @@ class RestoredRegisterTest {
       textBlock =
           """
       0 | ''                                   | '' | [0, 1, 2]
+      0 | ''                                   | b  | [0, 1, 2]
       0 | a = 0 1 watchdog-0, b = 2 watchdog-1 | '' | [0, 1]
       1 | a = 0 1 watchdog-0, b = 2 watchdog-1 | '' | []
       0 | a = 0 1 watchdog-0, b = 2 watchdog-1 | a  | [0, 1]

@@ -19,9 +19,9 @@ public final class RepairTrigger {
   private final long maxSilenceNs;
   private final long primaryDelayNs;
   private boolean isCovered;
-  private long coveredSinceNs;
+  private long dueNs;
 
-  /** The commit position at {@link #coveredSinceNs}. */
+  /** The commit position when the wait for {@link #dueNs} began. */
   private long coveredAt;
 
   /**
@@ -53,28 +53,36 @@ public final class RepairTrigger {
     if (!isCovered) {
       return null;
     }
-    if (!wasCovered) {
-      coveredSinceNs = nowNs;
-      coveredAt = protocol.committed();
-    }
     long mates = protocol.isInactive() ? protocol.sites().inactiveNodes() & ~ownBit() : 0;
-    if (nowNs - coveredSinceNs < turn(mates) * primaryDelayNs) {
+    if (!wasCovered) {
+      waitUntil(nowNs + firstDelayNs(mates));
+    }
+    if (nowNs - dueNs < 0) {
       return null;
     }
-    isCovered = mates == 0 || hasCopy(mates, nowNs); // otherwise the wait starts again
-    return isCovered ? found : null;
+    if (mates == 0 || hasCopy(mates, nowNs)) {
+      return found;
+    }
+    waitUntil(nowNs + primaryDelayNs);
+    return null;
+  }
+
+  private void waitUntil(long timeNs) {
+    dueNs = timeNs;
+    coveredAt = protocol.committed();
   }
 
   private long ownBit() {
     return 1L << protocol.self().nodeId();
   }
 
-  /** Returns how many delays this node waits. In the inactive site, lower ids go first. */
-  private int turn(long mates) {
-    if (mates != 0) {
-      return 1 + Long.bitCount(mates & (ownBit() - 1));
+  /** The inactive nodes' turns are spread over one delay, so that their retries never coincide. */
+  private long firstDelayNs(long mates) {
+    if (mates == 0) {
+      return isPrimary() ? primaryDelayNs : 0;
     }
-    return isPrimary() ? 1 : 0;
+    int turn = Long.bitCount(mates & (ownBit() - 1));
+    return primaryDelayNs + primaryDelayNs * turn / (Long.bitCount(mates) + 1);
   }
 
   /** Returns whether one of the site's other nodes has caught up with this node during its wait. */

@@ -54,6 +54,8 @@ final class CommitStage {
     if (position != first) {
       ring.report(observer, StageObserver.Stage.COMMITTED, first, position);
       ring.sampler().onCommitted(first, position);
+      // Clients must learn of a new timeline before they get its first answer (R7).
+      protocol.sites().onJournal(journal.epochs());
       ring.committed().set(position);
     }
     return (int) (position - first);

@@ -57,34 +57,33 @@ class SiteRepairTest {
     assertTrue(isDue(1_000));
   }
 
-  @Test
-  void shouldStopTheFirstNodeOnceTheOtherHasTheState() {
-    corrupt(2, 0b1100);
-    assertFalse(isDue(0));
-    assertFalse(isDue(DELAY_NS), "node 3 is down");
-    assertFalse(isDueBeside(3, 1, 0, 1_000));
-    assertFalse(isDueBeside(3, 1, COMMITTED - 1, 1_000 + DELAY_NS));
-
-    assertFalse(isDueBeside(3, 1, COMMITTED, 2_000));
-    assertTrue(isDueBeside(3, 1, COMMITTED, 2_000 + DELAY_NS));
+  /** Returns when the node stops, if the other one has the state from the given time on. */
+  private long stopOf(int nodeId, int otherId, long caughtUpNs) {
+    corrupt(nodeId, 0b1100);
+    long nowNs = 0;
+    while (!isDueBeside(otherId, 1, nowNs < caughtUpNs ? COMMITTED - 1 : COMMITTED, nowNs)) {
+      nowNs++;
+      assertTrue(nowNs < 10 * DELAY_NS, "the node never stops");
+    }
+    return nowNs;
   }
 
   @Test
-  void shouldNotCountANodeThatHasJustStopped() {
+  void shouldGiveTheNodesDifferentTurnsHoweverOftenTheyRetry() {
+    assertEquals(300, stopOf(2, 3, 0));
+    assertEquals(450, stopOf(3, 2, 0));
+    assertEquals(600, stopOf(2, 3, 500));
+    assertEquals(750, stopOf(3, 2, 500));
+  }
+
+  @Test
+  void shouldNotCountANodeThatIsDownOrRepairingItself() {
     corrupt(2, 0b1100);
     assertFalse(isDueBeside(3, 1, COMMITTED, 0));
     assertFalse(isDueBeside(3, 1, COMMITTED, DELAY_NS - SILENCE_NS / 2));
-    assertFalse(isDue(DELAY_NS));
-  }
+    assertFalse(isDue(DELAY_NS), "node 3 has just stopped");
+    assertFalse(isDueBeside(3, 2, 10, 2 * DELAY_NS), "node 3 is catching up");
 
-  @Test
-  void shouldStopTheSecondNodeOnlyAfterTheFirstHasRepairedItself() {
-    corrupt(3, 0b1100);
-    assertFalse(isDueBeside(2, 1, COMMITTED, 0));
-    assertFalse(isDueBeside(2, 1, COMMITTED, DELAY_NS), "it is node 2's turn");
-    assertFalse(isDueBeside(2, 2, 10, 2 * DELAY_NS), "node 2 is catching up");
-
-    assertFalse(isDueBeside(2, 2, COMMITTED, 3_000));
-    assertTrue(isDueBeside(2, 2, COMMITTED, 3_000 + 2 * DELAY_NS));
+    assertTrue(isDueBeside(3, 2, COMMITTED, 3 * DELAY_NS));
   }
 }

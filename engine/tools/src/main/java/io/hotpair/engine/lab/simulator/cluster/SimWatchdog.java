@@ -392,7 +392,6 @@ public final class SimWatchdog {
     return false;
   }
 
-  /** Returns whether this watchdog is in a site. */
   /** Runs {@code hotpair promote --keep-history}, and returns whether a timeline has started. */
   public boolean keepHistory() {
     try {
@@ -410,6 +409,7 @@ public final class SimWatchdog {
     return false;
   }
 
+  /** Returns whether this watchdog is in a site. */
   public boolean isIn(Site site) {
     return site.has(ProcessIds.watchdog(turn));
   }
