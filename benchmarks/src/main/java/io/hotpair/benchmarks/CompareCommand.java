@@ -95,6 +95,11 @@ final class CompareCommand extends RateCommand {
     if (measure == Measure.REPLAY && other.peer != null) {
       throw new CommandException("only Hotpair's journals can be replayed. Omit --peer");
     }
+    boolean isSaturated = measure == Measure.SATURATION || measure == Measure.THREADS;
+    if (isGiven("--polled") && (!isSaturated || other.peer != null)) {
+      throw new IllegalArgumentException(
+          "--polled needs --measure saturation or threads, and cannot run with --peer");
+    }
     if (sliceMs != null) {
       compareInShortSlices();
       return;

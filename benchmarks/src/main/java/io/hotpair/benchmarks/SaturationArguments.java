@@ -51,6 +51,9 @@ final class SaturationArguments {
     if (traders != null && (traders < 1 || traders > SessionName.MAX_NAMES)) {
       throw new IllegalArgumentException("--traders must be from 1 to " + SessionName.MAX_NAMES);
     }
+    if (polled != null && (polled < 1 || polled > SessionName.MAX_NAMES)) {
+      throw new IllegalArgumentException("--polled must be from 1 to " + SessionName.MAX_NAMES);
+    }
     return traders == null
         ? systems
         : systems.stream().<BenchSystem>map(system -> GatewaySystem.of(system, traders)).toList();
@@ -60,9 +63,6 @@ final class SaturationArguments {
   SteadyRig rig(LoadArguments load, int systems, boolean timesThreads) {
     if (traders != null && polled != null) {
       throw new IllegalArgumentException("give either --traders or --polled");
-    }
-    if (polled != null && polled < 1) {
-      throw new IllegalArgumentException("--polled must be at least 1");
     }
     boolean isCrowd = traders != null || polled != null;
     if (isCrowd && load.isHeadline()) {

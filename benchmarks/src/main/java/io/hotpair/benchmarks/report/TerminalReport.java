@@ -34,6 +34,7 @@ public final class TerminalReport {
       text.append('\n').append(RunQueueLatency.MEANING);
     }
     result.compilerWarnings().forEach(warning -> text.append('\n').append(warning).append('\n'));
+    result.cacheWarnings().forEach(warning -> text.append('\n').append(warning).append('\n'));
     return text.toString().lines().map(Terminal::wrap).collect(Collectors.joining("\n", "", "\n"));
   }
 

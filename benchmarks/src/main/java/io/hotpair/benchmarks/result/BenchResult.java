@@ -74,6 +74,20 @@ public record BenchResult(
         .toList();
   }
 
+  /** Returns a warning for each system and load whose answer caches were not full in most runs. */
+  public List<String> cacheWarnings() {
+    return spreads.stream()
+        .filter(it -> it.figure().equals(RunResult.CACHES_FILLED) && it.median() < 100)
+        .map(
+            it ->
+                String.format(
+                    Locale.ROOT,
+                    "Not full: the answer caches of %s were at %.0f%%. Raise --warm-up.",
+                    it.system(),
+                    Math.floor(it.median())))
+        .toList();
+  }
+
   /** Creates a result from runs, and compares the first system with each of the others. */
   public static BenchResult of(
       String command,

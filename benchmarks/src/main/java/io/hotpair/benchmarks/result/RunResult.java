@@ -29,6 +29,9 @@ public record RunResult(
   /** The figure for the CPU time of all JIT compilers during the run. */
   public static final String COMPILERS = "compilers % of a core";
 
+  /** How full the nodes' answer caches were when the measurement began. */
+  public static final String CACHES_FILLED = "caches filled %";
+
   /** Above this value of {@link #COMPILERS}, a run measures the compilers as well. */
   public static final double QUIET_COMPILERS = 5;
 

@@ -1,5 +1,6 @@
 package io.hotpair.benchmarks.rig;
 
+import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.system.RunningSystem;
 import io.hotpair.engine.config.Setting;
 import java.util.Map;
@@ -33,6 +34,6 @@ record CacheFill(long operations) {
 
   /** Returns the figure for a measurement that began after this many operations. */
   Map<String, Double> figures(long sent) {
-    return Map.of("caches filled %", Math.min(100, 100.0 * sent / operations));
+    return Map.of(RunResult.CACHES_FILLED, Math.min(100, 100.0 * sent / operations));
   }
 }

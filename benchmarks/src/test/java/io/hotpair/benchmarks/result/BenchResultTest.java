@@ -110,6 +110,20 @@ final class BenchResultTest {
     assertTrue(Markdown.of(result).contains(warning));
   }
 
+  @Test
+  void shouldMarkOnlyTheSystemWhoseCachesWereNotFull() {
+    BenchResult result = result(List.of(filled("hotpair", 99.7), filled("peer", 100)));
+
+    String warning = "Not full: the answer caches of hotpair were at 99%. Raise --warm-up.";
+    assertEquals(List.of(warning), result.cacheWarnings());
+    assertTrue(TerminalReport.of(result).contains(warning));
+  }
+
+  private static RunResult filled(String system, double percent) {
+    return new RunResult(
+        system, "10,000/s", 1, Map.of(RunResult.CACHES_FILLED, percent), List.of(), List.of());
+  }
+
   private static RunResult compiling(String system, double percent) {
     return new RunResult(
         system, "10,000/s", 1, Map.of(RunResult.COMPILERS, percent), List.of(), List.of());
