@@ -38,7 +38,7 @@ final class SmallerCommands {
           ".* bench hosts .*", // HostsIT
           ".* status --system FILE", // runs in system.md, with a file's name
           ".* drill --restore", // RestoreDrillIT
-          ".* (drill --sites|switch --to) .*", // need two sites: SitesIT
+          ".* (drill --sites|switch --to|--restore-id new) .*", // need two sites: SitesIT
           ".* skip .*", // needs a failed service
           ".* accept-replay .*", // needs a changed service: AcceptReplayCommandTest
           ".* --breaks", // takes minutes; InjectedBugsTest
