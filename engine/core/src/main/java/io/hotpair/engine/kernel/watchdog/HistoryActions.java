@@ -14,8 +14,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Records an operator's return to a history that a forced promotion has abandoned (R7). The serving
- * side starts a timeline of its own, so the promoted side's timeline no longer replaces it. Used on
- * the watchdog's thread.
+ * side starts a timeline of its own, which the promoted side's timeline cannot replace. Used on the
+ * watchdog's thread.
  */
 @NullMarked
 public final class HistoryActions {

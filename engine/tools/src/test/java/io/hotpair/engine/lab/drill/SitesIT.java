@@ -131,13 +131,8 @@ class SitesIT {
   @Test
   void shouldGainASiteSwitchBothWaysAndSurviveADisaster() throws IOException {
     assumeTrue(Program.succeeds("python3", "--version"), "needs Python");
-    openSites();
-    processes = closedLater(new Processes(directory));
-    // This runs in a thread of its own, which stays in the client's namespace.
-    assertTimeoutPreemptively(
-        LIMIT,
+    asClient(
         () -> {
-          testbed.enterClient();
           gainWest();
           switchBothWays();
           loseEast();
@@ -247,14 +242,22 @@ class SitesIT {
         });
   }
 
-  /** Runs a test in the client's namespace, once west has caught up. */
-  private void withBothSites(Executable test) throws IOException {
+  /** Runs a test in a thread of its own, which stays in the client's namespace. */
+  private void asClient(Executable test) throws IOException {
     openSites();
     processes = closedLater(new Processes(directory));
     assertTimeoutPreemptively(
         LIMIT,
         () -> {
           testbed.enterClient();
+          test.execute();
+        });
+  }
+
+  /** Runs a test once west has caught up. */
+  private void withBothSites(Executable test) throws IOException {
+    asClient(
+        () -> {
           Stream.concat(EAST.stream(), WEST.stream()).forEach(pair.fleet()::start);
           pair.await("the first view", () -> pair.observer().members() == 2);
           connect(pair.site().clientSettings());

@@ -92,7 +92,7 @@ public final class TakeoverQuorum {
     StoredView highest = isOperatorVouching ? register.kept(register.read()) : StoredView.NONE;
     for (Answer answer : promises.all()) {
       StoredView kept = answer.promise().kept();
-      // A node outside the view may have missed that its former members are no longer needed.
+      // Within one view, the list of former members only shrinks. An inactive node keeps the first.
       boolean isLaterCopy =
           kept.view().equals(highest.view()) && kept.former().size() < highest.former().size();
       if (kept.isAfter(highest) || isLaterCopy) {
