@@ -25,6 +25,7 @@ public final class ClientTransport implements AutoCloseable {
   private final FrameReceiver receiver;
   private final Inbox inbox;
   private final IngressPublisher ingress;
+  private long arrival;
   private boolean isClosed;
 
   /**
@@ -146,6 +147,14 @@ public final class ClientTransport implements AutoCloseable {
   }
 
   /**
+   * Returns the current frame's place in the order in which the frames of all clients of the
+   * streams have arrived. Call this from {@link AnswerHandler#onAnswer}.
+   */
+  public long arrival() {
+    return arrival;
+  }
+
+  /**
    * Passes up to {@code limit} frames to the answer handler. The handler may poll other clients.
    *
    * @return the number of frames delivered or of fragments read, whichever is greater.
@@ -171,6 +180,7 @@ public final class ClientTransport implements AutoCloseable {
   }
 
   private void deliver(Frame frame) {
+    arrival = frame.arrival;
     try {
       receiver.receive(frame.clusterId, frame.source, frame.buffer, frame.length);
     } catch (RuntimeException e) {

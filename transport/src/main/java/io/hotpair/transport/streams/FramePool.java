@@ -21,6 +21,10 @@ final class FramePool {
     final UnsafeBuffer buffer;
     int length;
     long clusterId;
+
+    /** Numbers the frames of all recipients in the order in which they have arrived. */
+    long arrival;
+
     @Nullable Object source;
     @Nullable Frame next;
 
@@ -38,6 +42,7 @@ final class FramePool {
 
   private long freeBytes;
   private long usedBytes;
+  private long arrivals;
 
   Frame copy(DirectBuffer buffer, int offset, int length, Header header) {
     int capacity = BitUtil.findNextPositivePowerOfTwo(Math.max(MIN_CAPACITY, length));
@@ -53,6 +58,7 @@ final class FramePool {
     usedBytes += capacity;
     frame.buffer.putBytes(0, buffer, offset, length);
     frame.length = length;
+    frame.arrival = ++arrivals;
     frame.clusterId = header.reservedValue();
     frame.source = header.context();
     return frame;

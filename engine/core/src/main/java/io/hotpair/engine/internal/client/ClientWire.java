@@ -102,9 +102,13 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
               recipientId,
               number,
               sequence);
-          receiver.accept(reply.payload(buffer, offset, length));
+          receiver.accept(reply.payload(buffer, offset, length).arrival(arrival()));
         };
     streams = opener.apply(decoder, cluster);
+  }
+
+  private long arrival() {
+    return streams.arrival();
   }
 
   private void onRules(long rules) {

@@ -43,6 +43,7 @@ public final class Reply {
   DirectBuffer buffer;
   int offset;
   int length;
+  long arrival;
 
   /**
    * Sets the header. {@code number} is a client sequence, or the number of a query or an output.
@@ -60,6 +61,12 @@ public final class Reply {
     this.buffer = buffer;
     this.offset = offset;
     this.length = length;
+    return this;
+  }
+
+  /** Sets the reply's place among all replies on its stream. The replies of a batch share one. */
+  public Reply arrival(long arrival) {
+    this.arrival = arrival;
     return this;
   }
 

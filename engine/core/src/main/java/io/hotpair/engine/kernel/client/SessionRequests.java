@@ -226,7 +226,7 @@ public final class SessionRequests {
     boolean isFirst = outbox.onAnswer(reply, nowNs);
     if (isFirst) {
       firstNodeId = reply.nodeId;
-      streamAcks.onAnswer(reply.sequence, reply.nodeId, nowNs);
+      streamAcks.onAnswer(reply.sequence, reply.arrival, reply.nodeId, nowNs);
       lossProbe.onAnswer(reply.number, nowNs);
     } else {
       secondAnswers++;

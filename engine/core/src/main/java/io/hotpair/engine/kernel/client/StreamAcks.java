@@ -34,6 +34,7 @@ public final class StreamAcks {
 
   private int nodeId;
   private long previous;
+  private long previousArrival;
   private boolean isInOrder = true;
   private long reorderedAtNs;
 
@@ -60,16 +61,20 @@ public final class StreamAcks {
     return users == Users.SEVERAL && isSupported && isInOrder;
   }
 
-  /** Notes the first answer to an operation. */
-  void onAnswer(long recordSequence, int byNodeId, long nowNs) {
+  /**
+   * Notes the first answer to an operation. An event loop polls its sessions in any order, so only
+   * the answer's arrival shows the order in which the node has sent it.
+   */
+  void onAnswer(long recordSequence, long arrival, int byNodeId, long nowNs) {
     answers++;
-    if (recordSequence < previous) {
+    if ((recordSequence < previous) != (arrival < previousArrival)) {
       isInOrder = false;
       reorderedAtNs = nowNs;
     } else if (!isInOrder) {
       isInOrder = nowNs - reorderedAtNs >= CALM_NS;
     }
     previous = recordSequence;
+    previousArrival = arrival;
     if (recordSequence > sequence) {
       sequence = recordSequence;
       nodeId = byNodeId;

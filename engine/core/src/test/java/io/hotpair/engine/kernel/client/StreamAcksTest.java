@@ -56,10 +56,10 @@ class StreamAcksTest {
   @Test
   void shouldReportTheHighestRecordSinceItsLastReport() {
     acks.onSession(CLUSTER, DELAY_NS);
-    acks.onAnswer(90, 1, 0);
-    acks.onAnswer(80, 0, 0);
+    acks.onAnswer(90, 1, 1, 0);
+    acks.onAnswer(80, 2, 0, 0);
     acks.acknowledge(port, 1, true, DELAY_NS);
-    acks.onAnswer(7, 0, DELAY_NS); // after a forced promotion
+    acks.onAnswer(7, 3, 0, DELAY_NS); // after a forced promotion
     acks.acknowledge(port, 2, true, DELAY_NS + 1);
     assertEquals(List.of("90 by 1"), sent);
 
@@ -73,15 +73,31 @@ class StreamAcksTest {
     acks.onSupported();
     acks.onSession(CLUSTER, DELAY_NS);
     acks.onSession(CLUSTER, DELAY_NS);
-    acks.onAnswer(10, 1, 0);
-    acks.onAnswer(30, 1, 0);
+    acks.onAnswer(10, 4, 1, 0);
+    acks.onAnswer(30, 5, 1, 0);
     assertTrue(acks.isInCharge());
 
-    acks.onAnswer(20, 1, 5_000_000);
+    acks.onAnswer(20, 6, 1, 5_000_000);
     assertFalse(acks.isInCharge());
-    acks.onAnswer(40, 1, 104_000_000);
+    acks.onAnswer(40, 7, 1, 104_000_000);
     assertFalse(acks.isInCharge());
-    acks.onAnswer(50, 1, 105_000_000);
+    acks.onAnswer(50, 8, 1, 105_000_000);
     assertTrue(acks.isInCharge());
+  }
+
+  @Test
+  void shouldStayInChargeIfOnlyTheSessionsArePolledOutOfOrder() {
+    acks.onSupported();
+    acks.onSession(CLUSTER, DELAY_NS);
+    acks.onSession(CLUSTER, DELAY_NS);
+    acks.onAnswer(30, 3, 1, 0);
+    acks.onAnswer(10, 1, 1, 0);
+    acks.onAnswer(11, 1, 1, 0);
+    acks.onAnswer(20, 2, 1, 0);
+    assertTrue(acks.isInCharge());
+
+    acks.onAnswer(50, 5, 1, 0);
+    acks.onAnswer(60, 4, 1, 0);
+    assertFalse(acks.isInCharge());
   }
 }
