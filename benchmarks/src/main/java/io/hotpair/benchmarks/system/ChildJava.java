@@ -26,7 +26,7 @@ public final class ChildJava {
   private static final List<String> ONLY_OF_NODES =
       List.of("-Xmn", "-XX:PerMethodTrapLimit=", "-XX:TypeProfileLevel=", "-XX:FreqInlineSize=");
 
-  private static final String OF_GATEWAY = "-XX:AutoBoxCacheMax=8192";
+  private static final List<String> OF_GATEWAY = List.of("-XX:AutoBoxCacheMax=8192", "-Xmn16m");
 
   private ChildJava() {}
 
@@ -57,9 +57,9 @@ public final class ChildJava {
 
   /** Gives a command the options with which the {@code hotpair} script starts a gateway. */
   static List<String> asGateway(List<String> command) {
-    List<String> changed = new ArrayList<>(withOptions(command, List.of(OF_GATEWAY)));
+    List<String> changed = new ArrayList<>(command);
     changed.removeIf(option -> ONLY_OF_NODES.stream().anyMatch(option::startsWith));
-    return changed;
+    return withOptions(changed, OF_GATEWAY);
   }
 
   /** Adds JVM options after the existing options, so that the new values take precedence. */

@@ -82,7 +82,10 @@ final class Connection implements AutoCloseable {
     }
   }
 
-  /** Has the next poll run the timers. Call this about ten times a second. */
+  /**
+   * Has the next poll run the timers. Call this about ten times a second, or more often after the
+   * login.
+   */
   void onTick() {
     isTickDue = true;
   }

@@ -14,12 +14,18 @@ import org.jspecify.annotations.Nullable;
  * Decides which connections the gateway polls in a duty cycle, so that the cycle's cost follows the
  * traffic and not the number of connections (G3). An idle connection is polled only when its socket
  * or its client of the cluster wakes it, and for its periodic tick. Used on the gateway's thread.
+ *
+ * <p>Polling an idle connection costs many cache misses. A connection that is polled anyway
+ * therefore takes its tick early, and a round takes only its share of the ticks.
  */
 final class ConnectionQueue {
   private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** The ticks within this time are taken together, so that their keep-alives share datagrams. */
   private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  /** A round may take this many ticks, however small its share is. */
+  private static final int MIN_TICKS_PER_ROUND = 16;
 
   /**
    * How often the timers of a connection that waits for an answer run. The answer itself wakes it.
@@ -35,6 +41,8 @@ final class ConnectionQueue {
     private boolean isWaiting;
     private long tickedNs;
     private long waitingSinceNs;
+    private Entry earlier = this;
+    private Entry later = this;
 
     void wake() {
       if (!isDue && connection != null) {
@@ -49,6 +57,21 @@ final class ConnectionQueue {
         wake();
       }
     }
+
+    private void unlink() {
+      earlier.later = later;
+      later.earlier = earlier;
+    }
+
+    /** Moves this entry to the end of the ticks. */
+    private void onTicked(long nowNs) {
+      tickedNs = nowNs;
+      unlink();
+      earlier = ticks.earlier;
+      later = ticks;
+      earlier.later = this;
+      ticks.earlier = this;
+    }
   }
 
   private final Map<Connection, Entry> entries = new LinkedHashMap<>();
@@ -57,8 +80,8 @@ final class ConnectionQueue {
   /** The entries that have begun to wait for an answer, in that order. */
   private final Queue<Entry> waiting = new ArrayDeque<>();
 
-  /** All entries, in the order of their last ticks. */
-  private final Queue<Entry> ticks = new ArrayDeque<>();
+  /** The head of a circular list of all entries, in the order of their last ticks. */
+  private final Entry ticks = new Entry();
 
   private final Consumer<Connection> onClosed;
   private long tickNs = TICK_NS;
@@ -75,9 +98,8 @@ final class ConnectionQueue {
 
   void add(Entry entry, Connection connection, long nowNs) {
     entry.connection = connection;
-    entry.tickedNs = nowNs;
     entries.put(connection, entry);
-    ticks.add(entry);
+    entry.onTicked(nowNs);
     entry.wake();
   }
 
@@ -98,8 +120,8 @@ final class ConnectionQueue {
   /** Polls each connection that may have work once, and returns the amount of work done. */
   int poll(long nowNs) {
     if (nowNs - nextRoundNs >= 0) {
+      wakeForTicks(nowNs - nextRoundNs + ROUND_NS, nowNs);
       nextRoundNs = nowNs + ROUND_NS;
-      tick(nowNs);
     }
     while (!waiting.isEmpty() && nowNs - waiting.element().waitingSinceNs >= WAIT_NS) {
       Entry entry = waiting.remove();
@@ -118,8 +140,14 @@ final class ConnectionQueue {
   }
 
   private int poll(Entry entry, Connection connection, long nowNs) {
+    // A login counts its ticks to measure time.
+    if (nowNs - entry.tickedNs >= (connection.downstream().isAccepted() ? tickNs / 2 : tickNs)) {
+      entry.onTicked(nowNs);
+      connection.onTick();
+    }
     int work = connection.poll(nowNs);
     if (connection.isClosed()) {
+      entry.unlink();
       entry.connection = null;
       entries.remove(connection);
       onClosed.accept(connection);
@@ -136,15 +164,16 @@ final class ConnectionQueue {
     return work;
   }
 
-  private void tick(long nowNs) {
-    while (!ticks.isEmpty() && nowNs - ticks.element().tickedNs >= tickNs) {
-      Entry entry = ticks.remove();
-      if (entry.connection != null) {
-        entry.connection.onTick();
-        entry.wake();
-        entry.tickedNs = nowNs;
-        ticks.add(entry);
-      }
+  /**
+   * Wakes the connections whose tick is due, but at most twice the share of the time since the last
+   * round. The ticks that one stall has brought together would otherwise stay together.
+   */
+  private void wakeForTicks(long sinceNs, long nowNs) {
+    long left = Math.max(MIN_TICKS_PER_ROUND, 2 * entries.size() * sinceNs / Math.max(1, tickNs));
+    Entry entry = ticks.later;
+    for (; left > 0 && entry != ticks && nowNs - entry.tickedNs >= tickNs; left--) {
+      entry.wake();
+      entry = entry.later;
     }
   }
 }

@@ -10,8 +10,8 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The packets from the gateway to one client, in a buffer of fixed size. Messages allocate nothing.
- * Not thread-safe.
+ * The packets from the gateway to one client, in a bounded buffer. Messages allocate only while the
+ * buffer grows. Not thread-safe.
  */
 final class Downstream {
   static final byte OK = 'K';
@@ -40,7 +40,7 @@ final class Downstream {
   /** A message begins with a status and a token. After an exclusive login, a checksum follows. */
   private final int prefixLength;
 
-  private final ByteBuffer bytes = ByteBuffer.allocate(CAPACITY + Ending.MAX_LENGTH);
+  private ByteBuffer bytes = PacketBuffers.allocate();
 
   /** The number of the next message, or 0 until the login is accepted. */
   private long next;
@@ -64,7 +64,7 @@ final class Downstream {
 
   void accept(long token, long firstNumber, long nextOperation) {
     String numbers = number(firstNumber) + (isExclusive ? number(nextOperation) : "");
-    bytes.put(Soup.packet(Soup.LOGIN_ACCEPTED, HistoryToken.text(token) + numbers));
+    append(Soup.packet(Soup.LOGIN_ACCEPTED, HistoryToken.text(token) + numbers));
     first = firstNumber;
     next = firstNumber;
   }
@@ -76,7 +76,7 @@ final class Downstream {
   /** Asks a client to confirm its exclusive login. */
   void challenge() {
     if (ending == null) {
-      bytes.putShort((short) 1).put(Soup.LOGIN_CHALLENGE);
+      putHeader(Soup.LOGIN_CHALLENGE, 0);
     }
   }
 
@@ -154,14 +154,30 @@ final class Downstream {
     if (bytes.position() + needed > CAPACITY) {
       throw new NoRoomException();
     }
-    bytes.putShort((short) (1 + payloadLength)).put(type);
+    putHeader(type, payloadLength);
     return true;
+  }
+
+  private void putHeader(byte type, int payloadLength) {
+    reserve(Soup.HEADER_LENGTH + payloadLength);
+    bytes.putShort((short) (1 + payloadLength)).put(type);
+  }
+
+  private void append(byte[] packets) {
+    reserve(packets.length);
+    bytes.put(packets);
+  }
+
+  private void reserve(int length) {
+    if (bytes.remaining() < length) {
+      bytes = PacketBuffers.grow(bytes, length, CAPACITY + Ending.MAX_LENGTH);
+    }
   }
 
   /** Sends a heartbeat, unless other bytes are waiting. */
   void heartbeat() {
     if (isEmpty() && ending == null) {
-      bytes.putShort((short) 1).put(Soup.SERVER_HEARTBEAT);
+      putHeader(Soup.SERVER_HEARTBEAT, 0);
     }
   }
 
@@ -169,7 +185,7 @@ final class Downstream {
   void end(Ending why) {
     if (ending == null) {
       ending = why;
-      bytes.put(why.packets(isAccepted()));
+      append(why.packets(isAccepted()));
     }
   }
 

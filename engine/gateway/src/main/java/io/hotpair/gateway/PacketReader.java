@@ -6,7 +6,10 @@ import java.nio.channels.ReadableByteChannel;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Splits a connection's bytes into packets. It does not allocate. Not thread-safe. */
+/**
+ * Splits a connection's bytes into packets. It allocates only while its buffer grows. Not
+ * thread-safe.
+ */
 final class PacketReader {
   /** Receives the operations and the queries. */
   interface OperationHandler {
@@ -22,7 +25,7 @@ final class PacketReader {
     }
   }
 
-  private final ByteBuffer bytes = ByteBuffer.allocate(Soup.MAX_PACKET_LENGTH);
+  private ByteBuffer bytes = PacketBuffers.allocate();
   private final UnsafeBuffer view = new UnsafeBuffer(bytes);
   private final UnsafeBuffer query = new UnsafeBuffer(0, 0);
 
@@ -35,7 +38,12 @@ final class PacketReader {
       bytes.limit(bytes.position()).position(start).compact();
       start = 0;
     }
-    return bytes.hasRemaining() ? channel.read(bytes) : 0;
+    int count = bytes.hasRemaining() ? channel.read(bytes) : 0;
+    if (!bytes.hasRemaining() && bytes.capacity() < Soup.MAX_PACKET_LENGTH) {
+      bytes = PacketBuffers.grow(bytes, 1, Soup.MAX_PACKET_LENGTH);
+      view.wrap(bytes);
+    }
+    return count;
   }
 
   /** Like {@link #read}, but keeps nothing. */

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class ConnectionQueueTest {
   private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
+  private static final int LOGIN_LENGTH = Soup.HEADER_LENGTH + HistoryToken.LENGTH + 20;
 
   private final List<Connection> closed = new ArrayList<>();
   private final ConnectionQueue queue = new ConnectionQueue(closed::add, 0);
@@ -131,6 +132,33 @@ class ConnectionQueueTest {
     idle.entry.wake();
     run(5);
     assertEquals(12, idle.polls);
+  }
+
+  @Test
+  void shouldNeedNoPollsForTheTicksOfAConnectionThatHasTraffic() throws IOException {
+    User busy = new User();
+    for (int i = 0; i < 100; i++) {
+      busy.entry.wake();
+      run(70);
+    }
+    assertEquals(100, busy.polls);
+    assertEquals(7 * Soup.HEADER_LENGTH, busy.downstream.written() - LOGIN_LENGTH, "heartbeats");
+  }
+
+  @Test
+  void shouldSpreadTheTicksThatAreDueTogether() throws IOException {
+    List<User> users = new ArrayList<>();
+    for (int i = 0; i < 200; i++) {
+      users.add(new User());
+    }
+    run(100);
+    List<Integer> pollsByRound = new ArrayList<>();
+    for (int i = 0; i < 11; i++) {
+      users.forEach(user -> user.polls = 0);
+      run(10);
+      pollsByRound.add(users.stream().mapToInt(user -> user.polls).sum());
+    }
+    assertEquals(List.of(40, 40, 40, 40, 40, 0, 0, 0, 0, 0, 40), pollsByRound);
   }
 
   @Test
