@@ -28,10 +28,14 @@ final class SnapshotActivity {
     startMs = cpuMs.getAsLong();
   }
 
-  /** Returns the figure for the time since this object was created. */
-  Map<String, Double> figures() {
+  /** Returns whether a node has worked on a snapshot since this object was created. */
+  boolean hasRun() {
     long usedMs = cpuMs.getAsLong() - startMs;
     long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
-    return Map.of(RunResult.SNAPSHOT_RAN, usedMs > 1 + BUSY_SHARE * elapsedMs ? 1.0 : 0.0);
+    return usedMs > 1 + BUSY_SHARE * elapsedMs;
+  }
+
+  Map<String, Double> figures() {
+    return Map.of(RunResult.SNAPSHOT_RAN, hasRun() ? 1.0 : 0.0);
   }
 }

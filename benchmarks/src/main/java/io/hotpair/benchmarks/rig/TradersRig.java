@@ -43,6 +43,7 @@ public record TradersRig(LoadOptions options, long rate) implements Rig {
       CacheFill fill = CacheFill.of(trial.system(), ((GatewaySystem) system).users());
       LoadPlan burst = LoadPlan.ofSeconds(FILL_RATE, 0, FILL_STEP_S);
       fill.run(trial::offered, () -> trial.load(burst), options.warmUpSeconds());
+      awaitSnapshots(trial);
       double warmUpSeconds = trial.warmUp(rate);
       trial.idleUntil("a fully redundant cluster", trial.system()::isFullyRedundant);
       long sent = trial.offered();
@@ -58,6 +59,16 @@ public record TradersRig(LoadOptions options, long rate) implements Rig {
       String label = String.format(Locale.ROOT, "%,d/s", rate);
       findings.add(
           new RunResult(system.name(), label, run, figures, measured.curve(), measured.series()));
+    }
+  }
+
+  /** Filling the caches leaves a backlog for the snapshots, which the measured rate would not. */
+  private void awaitSnapshots(Trial trial) {
+    boolean isBusy = true;
+    for (int seconds = 0; isBusy && seconds < options.warmUpSeconds(); seconds++) {
+      SnapshotActivity snapshots = new SnapshotActivity(trial.system(), trial::poll);
+      trial.idle(1);
+      isBusy = snapshots.hasRun();
     }
   }
 
