@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A connection's timers: when a heartbeat is due, and when to give the connection up. */
 final class Liveness {
-  /** Below a second, so that the timer's tick cannot make a heartbeat late. */
-  static final long HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(800);
+  /** One tick notices the last write, and another sends the heartbeat. Both fit within a second. */
+  static final long HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(700);
 
   static final long CLIENT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
 

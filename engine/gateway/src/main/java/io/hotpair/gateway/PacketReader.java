@@ -42,6 +42,7 @@ final class PacketReader {
     if (!bytes.hasRemaining() && bytes.capacity() < Soup.MAX_PACKET_LENGTH) {
       bytes = PacketBuffers.grow(bytes, 1, Soup.MAX_PACKET_LENGTH);
       view.wrap(bytes);
+      count += Math.max(0, read(channel)); // the next call finds the end of the stream again
     }
     return count;
   }
@@ -49,7 +50,8 @@ final class PacketReader {
   /** Like {@link #read}, but keeps nothing. */
   int discard(ReadableByteChannel channel) throws IOException {
     start = 0;
-    int count = channel.read(bytes.clear());
+    bytes.clear();
+    int count = read(channel);
     bytes.clear();
     return count;
   }

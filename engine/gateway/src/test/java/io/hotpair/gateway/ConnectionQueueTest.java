@@ -142,7 +142,22 @@ class ConnectionQueueTest {
       run(70);
     }
     assertEquals(100, busy.polls);
-    assertEquals(7 * Soup.HEADER_LENGTH, busy.downstream.written() - LOGIN_LENGTH, "heartbeats");
+    assertEquals(9 * Soup.HEADER_LENGTH, busy.downstream.written() - LOGIN_LENGTH, "heartbeats");
+  }
+
+  @Test
+  void shouldSendAHeartbeatEverySecondAlthoughAnEarlyTickShiftsTheOthers() throws IOException {
+    User user = new User();
+    long writtenMs = 0;
+    for (int i = 0; i < 15_000; i++) {
+      long written = user.downstream.written();
+      if (i % 457 == 0) {
+        user.entry.wake();
+      }
+      run(1);
+      writtenMs = user.downstream.written() == written ? writtenMs : nowMs;
+      assertTrue(nowMs - writtenMs < 950, "silent since " + writtenMs);
+    }
   }
 
   @Test
