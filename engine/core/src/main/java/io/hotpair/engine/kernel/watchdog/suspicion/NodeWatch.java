@@ -89,6 +89,17 @@ public final class NodeWatch {
     return isNextBeat ? next.timestampNs() - report.timestampNs() : 0;
   }
 
+  /**
+   * Returns for how long before this heartbeat no other one was to be expected. A watchdog that
+   * declines the frequent heartbeats misses numbers without being cut off (X4).
+   */
+  long expectedGapNs(NodeReport next) {
+    if (!isPaced || next.incarnation() != report.incarnation()) {
+      return sentNothingNs(next);
+    }
+    return Math.min(next.timestampNs() - report.timestampNs(), timings.takeoverPatienceNs() / 2);
+  }
+
   /** Records a heartbeat from a new incarnation. */
   public void onNewIncarnation(NodeReport next, long nowNs, long audibleNs) {
     earlierCommitted = highestCommitted(report.timeline());
@@ -107,7 +118,6 @@ public final class NodeWatch {
    * @return true if the node was suspected, so the suspicion was false
    */
   boolean onBeat(NodeReport next, boolean isSettled, long nowNs, long audibleNs) {
-
     maxGapNs = Math.max(maxGapNs, nowNs - heardAtNs);
     boolean wasSuspected = isSuspected();
     if (wasSuspected) {

@@ -36,7 +36,7 @@ public final class Suspicion {
       return false;
     }
     if (provesHearing(node, nowNs)) {
-      clock.onHeard(node.sentNothingNs(report), nowNs);
+      clock.onHeard(node.expectedGapNs(report), nowNs);
       if (isAllSilentTold) {
         isAllSilentTold = false;
         events.heardAgain(nowNs);
