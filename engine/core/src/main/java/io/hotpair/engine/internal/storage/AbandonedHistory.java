@@ -87,9 +87,9 @@ final class AbandonedHistory {
                 + (divergence.isOfSkip()
                     ? "other skips than the primary"
                     : "records that the primary does not have")
-                + ". It continues with the primary's history after record "
+                + ". Both histories are equal up to record "
                 + divergence.sharedTo()
-                + ", and keeps its old files in "
+                + ". It continues with the primary's history, and keeps its old files in "
                 + copy
                 + ". To find the first lost operation, run 'hotpair journal diff' on that directory"
                 + " and the primary's journal.");
