@@ -187,16 +187,19 @@ class SitesIT {
   void shouldSendTheInactiveSiteLittleButTheJournal() throws IOException {
     withBothSites(
         () -> {
-          long active = datagramsTo("node-0");
+          long startNs = System.nanoTime();
           long inactive = datagramsTo("node-2");
           long watchdog = datagramsTo(WEST_WATCHDOG);
           for (int i = 0; i < 5_000; i++) {
             submit();
           }
-          long limit = (datagramsTo("node-0") - active) / 4;
+          long toInactive = datagramsTo("node-2") - inactive;
+          long toWatchdog = datagramsTo(WEST_WATCHDOG) - watchdog;
 
-          assertTrue(datagramsTo("node-2") - inactive < limit, "an inactive node gets too much");
-          assertTrue(datagramsTo(WEST_WATCHDOG) - watchdog < limit, "a standby gets too much");
+          // Batches and slow heartbeats follow the clock. Each order would add three datagrams.
+          long limit = 700 * (System.nanoTime() - startNs) / 1_000_000_000;
+          assertTrue(toInactive < limit, toInactive + " datagrams reached an inactive node");
+          assertTrue(toWatchdog < limit, toWatchdog + " datagrams reached a standby watchdog");
           String caughtUp = "west is 0 records";
           pair.await(
               caughtUp, () -> launch(Site.WATCHDOG, "status").run().out().contains(caughtUp));

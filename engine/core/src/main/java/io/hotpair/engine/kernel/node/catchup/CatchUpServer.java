@@ -119,8 +119,7 @@ final class CatchUpServer {
     boolean isServed =
         NodeIds.isValid(followerId)
             && mayServe(isPulling, request.epoch())
-            && fromSequence >= journal.firstSequence()
-            && fromSequence <= journal.lastSequence() + 1;
+            && fromSequence >= journal.firstSequence();
     if (!isServed) {
       return false;
     }
@@ -133,6 +132,10 @@ final class CatchUpServer {
         follower.cursor != null
             && follower.incarnation == request.from().incarnation()
             && fromSequence == follower.end + 1;
+    // An inactive node that has caught up extends its range before the records exist.
+    if (fromSequence > journal.lastSequence() + 1 && !(isPulling && isContinued)) {
+      return false;
+    }
     if (!isContinued && !begin(follower, fromSequence)) {
       return false;
     }

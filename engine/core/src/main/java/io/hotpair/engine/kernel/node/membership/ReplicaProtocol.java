@@ -163,6 +163,7 @@ public final class ReplicaProtocol implements AdoptedView {
     holds.onAck(fromId, fromIncarnation, epoch, held);
     if (epoch == view.epoch() && view.names(fromId, fromIncarnation)) {
       announced = Math.max(announced, peerCommitted);
+      alignment.onAnnounced(announced);
       if (fromId == view.primaryId()) {
         alignment.onPrimaryHeld(held, nowNs);
       }

@@ -54,6 +54,7 @@ public final class StandbyAlignment {
   private boolean isNear;
   private NodeRole role = NodeRole.RECOVERING;
   private long heldByPrimary;
+  private long announced;
   private long nextRequestNs;
   private boolean isAlignRequestDue;
   private long stalledAt = -1;
@@ -72,6 +73,7 @@ public final class StandbyAlignment {
     isPrefix = false;
     mayShareTo = Long.MAX_VALUE;
     heldByPrimary = 0;
+    announced = 0;
     primaryFirst = 1;
     isAlignRequestDue = true;
     startCatchUp();
@@ -156,6 +158,11 @@ public final class StandbyAlignment {
     }
   }
 
+  /** Handles the members' commit position. An inactive node may hear only the hot standby. */
+  void onAnnounced(long committed) {
+    announced = committed;
+  }
+
   /** Returns the primary's last reported append position, or 0 if there was no report yet. */
   public long heldByPrimary() {
     return heldByPrimary;
@@ -213,7 +220,7 @@ public final class StandbyAlignment {
       firstWanted = tail.sequence() + 1;
       return Wanted.NO_MORE_RECORDS;
     }
-    if (role == NodeRole.INACTIVE && heldByPrimary <= tail.sequence()) {
+    if (role == NodeRole.INACTIVE && Math.max(heldByPrimary, announced) <= tail.sequence()) {
       catchUp.onReceived(); // an open request is not overdue while there is nothing to send
     }
     firstWanted =

@@ -61,6 +61,7 @@ class PrimaryCatchUpTest {
   private boolean isStandby;
   private boolean isPulling;
   private long committed;
+  private long last = LAST;
   private int room = Integer.MAX_VALUE;
   private boolean isTemporary;
   private boolean hasSnapshot = true;
@@ -125,6 +126,18 @@ class PrimaryCatchUpTest {
     committed = 4;
     pass(1, true);
     assertEquals(List.of("3-4"), frames);
+  }
+
+  @Test
+  void shouldLetAnInactiveNodeExtendItsRangeBeyondTheJournal() {
+    isPulling = true;
+    committed = LAST;
+    requestRecords(LAST - 4, LAST + 10);
+    requestRecords(LAST + 11, LAST + 20);
+
+    committed = last = LAST + 12;
+    pass(1, true);
+    assertEquals(List.of("96-100", "101-112"), frames);
   }
 
   @Test
@@ -425,7 +438,7 @@ class PrimaryCatchUpTest {
 
     @Override
     public long lastSequence() {
-      return LAST;
+      return last;
     }
 
     @Override
@@ -466,7 +479,7 @@ class PrimaryCatchUpTest {
 
     @Override
     public boolean next() {
-      if (sequence == LAST) {
+      if (sequence == last) {
         return false;
       }
       if (++sequence == damaged) {
