@@ -166,11 +166,7 @@ public final class Topology {
    * nodes.
    */
   public SortedSet<Integer> queriedIds() {
-    return hasSites() ? followerIds() : observerIds();
-  }
-
-  public boolean hasSites() {
-    return firstSite != 0;
+    return firstSite == 0 ? observerIds() : followerIds();
   }
 
   /** Returns whether two nodes are in different sites. */

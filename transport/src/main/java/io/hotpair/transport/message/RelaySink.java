@@ -31,7 +31,6 @@ final class RelaySink implements FrameSink {
   /** Sets the sender and the target of subsequent frames. */
   void address(int nodeId, int targetId) {
     envelope.nodeId(nodeId).targetId(targetId);
-    stream.address(targetId);
   }
 
   @Override

@@ -14,7 +14,6 @@ import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.NakFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
-import io.hotpair.transport.channel.Channels;
 import io.hotpair.transport.channel.StreamKind;
 import io.hotpair.transport.frame.FrameRejections.Reason;
 import io.hotpair.transport.keys.DatagramSeal;
@@ -104,7 +103,6 @@ public final class SendEndpoint extends SendChannelEndpoint {
       destinations.add(
           NetworkUtil.formatAddressAndPort(connectAddress.getAddress(), connectAddress.getPort()),
           connectAddress,
-          false,
           0);
     }
   }
@@ -125,9 +123,7 @@ public final class SendEndpoint extends SendChannelEndpoint {
 
   @Override
   public void addDestination(ChannelUri uri, InetSocketAddress address, long registrationId) {
-    boolean isOptional = Channels.OPTIONAL.equals(uri.get(CommonContext.ALIAS_PARAM_NAME));
-    destinations.add(
-        uri.get(CommonContext.ENDPOINT_PARAM_NAME), address, isOptional, clock.nanoTime());
+    destinations.add(uri.get(CommonContext.ENDPOINT_PARAM_NAME), address, clock.nanoTime());
   }
 
   @Override
@@ -343,12 +339,7 @@ public final class SendEndpoint extends SendChannelEndpoint {
     }
     destinations.onStatusMessage(
         source, (message.flags() & Segments.ACCEPTED_FLAG) != 0, clock.nanoTime());
-    boolean hasDeclined =
-        destinations.onDemand(
-            source, (message.flags() & DeclinedStreams.FLAG) != 0, clock.nanoTime());
-    if (!hasDeclined || (message.flags() & StatusMessageFlyweight.SEND_SETUP_FLAG) == 0) {
-      super.onStatusMessage(message, buffer, length, source, conductor);
-    }
+    super.onStatusMessage(message, buffer, length, source, conductor);
   }
 
   private boolean isForDriver(ByteBuffer datagram, InetSocketAddress source) {

@@ -84,14 +84,12 @@ final class AeronClientStreams implements ClientStreams {
           topology.mode() == Topology.Mode.IPC
               ? "aeron:ipc"
               : "aeron:udp?endpoint=" + resolvedEndpoint(aeron, subscription);
-      int shortTerms = DriverSettings.FOLLOWER_TERM_LENGTH;
+      ChannelSpec spec = channels.ingressPublication();
       ingress =
           new Outbound(
-              switch (users) {
-                case SUBSCRIBER -> channels.ingressPublication().withTerms(shortTerms);
-                case LINK -> channels.linkPublication().withTerms(shortTerms);
-                case SESSION, MANY -> channels.ingressPublication();
-              });
+              users == SharedStreams.Users.SUBSCRIBER
+                  ? spec.withTerms(DriverSettings.FOLLOWER_TERM_LENGTH)
+                  : spec);
     } catch (RuntimeException e) {
       opener.closeAll();
       throw e;

@@ -3,7 +3,6 @@ package io.hotpair.engine.internal.adapter;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.wire.TimelineField;
 import io.hotpair.engine.kernel.model.NodeRole;
-import io.hotpair.engine.kernel.model.WireVersions;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.PeerTable;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
@@ -36,8 +35,8 @@ public final class HeartbeatSender {
               NodeRole.OBSERVER, WireRole.OBSERVER));
 
   /**
-   * The interval of an observer, and the shortest one between the sites. Nothing waits for these
-   * heartbeats, and every node has to process them.
+   * The interval of an observer or an inactive node. Nothing waits for it, and every node has to
+   * process its heartbeats.
    */
   public static final long UNAWAITED_INTERVAL_NS = 20_000_000;
 
@@ -48,10 +47,7 @@ public final class HeartbeatSender {
   private final long intervalNs;
   private final MembershipKeeper keeper;
   private final HostClocks clocks;
-  private final long quietIntervalNs;
   private long nextNs;
-  private long sentToAllNs;
-  private long progressSentToAll;
   private long beats;
 
   public HeartbeatSender(
@@ -67,9 +63,7 @@ public final class HeartbeatSender {
     this.journal = journal;
     this.keeper = keeper;
     this.clocks = clocks;
-    quietIntervalNs = settings.registration().versionsNs();
     nextNs = clocks.monotonic().nanoTime();
-    sentToAllNs = nextNs - quietIntervalNs;
   }
 
   /** Sends a heartbeat if one is due. Returns whether it was sent. */
@@ -77,43 +71,18 @@ public final class HeartbeatSender {
     if (nowNs - nextNs < 0) {
       return false;
     }
-    nextNs = nowNs + intervalNs;
-    boolean isForAll = !node.protocol().sites().exist() || takeTurnForAll(nowNs);
-    if (!isForAll && node.protocol().isInactive()) {
-      return false;
-    }
+    nextNs =
+        nowNs
+            + (node.protocol().isInactive()
+                ? Math.max(intervalNs, UNAWAITED_INTERVAL_NS)
+                : intervalNs);
     // A digest of a replay that is still unconfirmed would look like a divergence (S9).
-    encode(publisher, nowNs, node.isReplayUnconfirmed() ? 0 : node.digests().lastSequence());
-    return onSent(isForAll ? publisher.send() : publisher.sendOptional());
+    long digestSequence = node.isReplayUnconfirmed() ? 0 : node.digests().lastSequence();
+    return beat(publisher, nowNs, digestSequence);
   }
 
-  /**
-   * Returns whether this heartbeat crosses between the sites. Only a few do, and fewer still while
-   * they report no progress (X4).
-   */
-  private boolean takeTurnForAll(long nowNs) {
-    ReplicaProtocol protocol = node.protocol();
-    long progress =
-        protocol.view().version() + journal.lastSequence() + protocol.committed() + node.applied();
-    boolean isQuiet =
-        progress == progressSentToAll
-            && node.keptRegister().kept().wireVersion() >= WireVersions.PULLING;
-    long pauseNs = isQuiet ? quietIntervalNs : Math.min(quietIntervalNs, UNAWAITED_INTERVAL_NS);
-    if (nowNs - sentToAllNs < pauseNs) {
-      return false;
-    }
-    sentToAllNs = nowNs;
-    progressSentToAll = progress;
-    return true;
-  }
-
-  /** Sends a heartbeat to all processes immediately, with the digest at the given sequence. */
+  /** Sends a heartbeat immediately, with the digest at the given sequence. */
   public boolean beat(ControlPublisher publisher, long nowNs, long digestSequence) {
-    encode(publisher, nowNs, digestSequence);
-    return onSent(publisher.send());
-  }
-
-  private void encode(ControlPublisher publisher, long nowNs, long digestSequence) {
     ReplicaProtocol protocol = node.protocol();
     EpochTable epochs = journal.epochs();
     long committed = protocol.committed();
@@ -157,9 +126,7 @@ public final class HeartbeatSender {
           .heardBeat(heard.beat(peerId));
     }
     clocks.measured().onSending(beats, nowNs);
-  }
-
-  private boolean onSent(boolean isSent) {
+    boolean isSent = publisher.send();
     if (isSent) {
       node.onHeartbeatSent();
     }

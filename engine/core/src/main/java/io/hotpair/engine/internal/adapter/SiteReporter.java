@@ -58,11 +58,7 @@ final class SiteReporter {
         .lastSequence(lastSequence)
         .timestampNs(timestampNs)
         .roundTripNs(protocol.isInactive() ? offsets.roundTripNs(primaryId) : 0);
-    if (protocol.isMember()) {
-      publisher.sendOptional();
-    } else {
-      publisher.send();
-    }
+    publisher.send();
   }
 
   /** This opens a file, so it waits until no primary sends records. */

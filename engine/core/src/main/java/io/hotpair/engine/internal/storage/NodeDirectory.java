@@ -5,7 +5,6 @@ import io.hotpair.engine.internal.adapter.MembershipKeeper;
 import io.hotpair.engine.internal.host.StorageIdentityReader;
 import io.hotpair.engine.internal.launch.ReplicaSettings;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
-import io.hotpair.engine.kernel.model.NodeDetails;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.StorageIdentity;
@@ -65,8 +64,7 @@ public final class NodeDirectory implements MembershipKeeper.Store {
         SpeaksFrame.OWN,
         journal.hasLostWrites() ? storage.withLostWrites() : storage,
         settings.isObserver,
-        Timeline.ROOT,
-        NodeDetails.NONE);
+        Timeline.ROOT);
   }
 
   /** Notes the inode of the lock file, which is new if something has deleted the file. */

@@ -1,7 +1,6 @@
 package io.hotpair.engine.internal.wire;
 
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
-import io.hotpair.engine.kernel.model.NodeDetails;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.model.ProcessRegistration;
 import io.hotpair.engine.kernel.model.Promise;
@@ -121,8 +120,7 @@ public final class PromiseFrame {
             WireVersions.UNKNOWN,
             null,
             false,
-            kept.timeline(),
-            NodeDetails.NONE);
+            kept.timeline());
     Member own = ownRegistration(request);
     StorageIdentity storage = kept.storage(own);
     if (storage == null) {

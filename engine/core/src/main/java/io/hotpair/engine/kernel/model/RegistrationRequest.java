@@ -20,7 +20,6 @@ package io.hotpair.engine.kernel.model;
  * @param wire the wire versions that the process's build supports
  * @param isObserver whether the process is an observer
  * @param timeline the timeline of the view that is stored in the directory
- * @param details what only a Join frame of wire version 10 carries
  */
 public record RegistrationRequest(
     int nodeId,
@@ -36,21 +35,20 @@ public record RegistrationRequest(
     WireVersions wire,
     StorageIdentity storage,
     boolean isObserver,
-    Timeline timeline,
-    NodeDetails details) {
+    Timeline timeline) {
   /** Returns a copy with the incarnation that the process was assigned. */
   public RegistrationRequest as(long given) {
-    return with(given, clusterId, registerId, storage, timeline, details);
+    return with(given, clusterId, registerId, storage, timeline);
   }
 
   /** Returns a copy with the given cluster id, register id and timeline. */
   public RegistrationRequest following(long ofCluster, long register, Timeline stored) {
-    return with(incarnation, ofCluster, register, storage, stored, details);
+    return with(incarnation, ofCluster, register, storage, stored);
   }
 
   /** Returns a copy with the given storage identity. */
   public RegistrationRequest at(StorageIdentity other) {
-    return with(incarnation, clusterId, registerId, other, timeline, details);
+    return with(incarnation, clusterId, registerId, other, timeline);
   }
 
   /** Returns a copy with the given end of the journal. */
@@ -69,21 +67,11 @@ public record RegistrationRequest(
         wire,
         storage,
         isObserver,
-        timeline,
-        details);
-  }
-
-  public RegistrationRequest with(NodeDetails other) {
-    return with(incarnation, clusterId, registerId, storage, timeline, other);
+        timeline);
   }
 
   private RegistrationRequest with(
-      long given,
-      long ofCluster,
-      long register,
-      StorageIdentity other,
-      Timeline stored,
-      NodeDetails added) {
+      long given, long ofCluster, long register, StorageIdentity other, Timeline stored) {
     return new RegistrationRequest(
         nodeId,
         processId,
@@ -98,7 +86,6 @@ public record RegistrationRequest(
         wire,
         other,
         isObserver,
-        stored,
-        added);
+        stored);
   }
 }

@@ -3,7 +3,6 @@ package io.hotpair.engine.kernel.node;
 import io.hotpair.engine.kernel.model.Invariants;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.PeerMessage;
-import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.node.catchup.CatchUp;
 import io.hotpair.engine.kernel.node.membership.FollowedTimeline;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
@@ -60,38 +59,39 @@ final class JournalAligner {
         // Nothing is missing, or it has been requested.
       }
       case PREFIX -> {
-        Position end = alignment.searchEnd();
+        long lastEpoch = journal.epochs().lastEpoch();
+        long last = journal.epochs().lastSequence();
         output.send(
             new PeerMessage.AlignRequest(
                 protocol.self(),
                 view.primaryId(),
                 view.epoch(),
-                end.epoch(),
-                end.sequence(),
+                lastEpoch,
+                last,
                 skips.nextIndex()));
       }
       case NO_MORE_RECORDS -> {
         long from = alignment.firstWanted();
         output.send(
             new PeerMessage.CatchUpRequest(
-                protocol.self(), protocol.catchUpSource(nowNs), view.epoch(), from, from - 1));
+                protocol.self(), view.primaryId(), view.epoch(), from, from - 1));
       }
       case SNAPSHOT -> catchUp.askForSnapshot(nowNs);
-      case RECORDS -> alignment.onAsked(requestRecords(view, alignment.firstWanted(), nowNs));
+      case RECORDS -> alignment.onAsked(requestRecords(view, alignment.firstWanted()));
     }
   }
 
   /**
    * Requests as many records as this node has room for, and returns the last sequence requested.
    */
-  private long requestRecords(View view, long from, long nowNs) {
+  private long requestRecords(View view, long from) {
     assert from > journal.lastSequence() : "only missing records are requested";
     long room = pipeline.roomForCatchUp();
     long to = from + room - 1;
     if (room > 0) {
       output.send(
           new PeerMessage.CatchUpRequest(
-              protocol.self(), protocol.catchUpSource(nowNs), view.epoch(), from, to));
+              protocol.self(), view.primaryId(), view.epoch(), from, to));
     }
     return to;
   }
@@ -114,7 +114,7 @@ final class JournalAligner {
    * Handles the primary's reply to an alignment request. Truncates this standby's journal after the
    * last record that both journals share.
    *
-   * @throws DivergentHistoryException if the later records must be set aside instead (R3, R6).
+   * @throws DivergentHistoryException if the later records must be set aside instead (R3).
    */
   void onReply(PeerMessage.AlignReply reply) {
     pipeline.journalAll();
@@ -122,18 +122,15 @@ final class JournalAligner {
       return;
     }
     long lastShared = protocol.onAlignReply(reply);
-    if (lastShared == journal.epochs().lastSequence()) {
-      return;
-    }
-    assert lastShared >= 0 && reply.epoch() == protocol.view().epoch()
-        : "only this epoch's primary causes a truncation";
-    boolean mustKeep =
-        protocol.isOutside()
-            && (lastShared < protocol.committed() || timeline.mayBeAcknowledged(lastShared));
-    if (!mustKeep) {
+    if (lastShared < journal.epochs().lastSequence()) {
+
+      if (protocol.isOutside()
+          && (lastShared < protocol.committed() || timeline.mayBeAcknowledged(lastShared))) {
+        throw new DivergentHistoryException(lastShared, journal.lastSequence());
+      }
+      assert lastShared >= 0 && reply.epoch() == protocol.view().epoch()
+          : "only this epoch's primary causes a truncation";
       pipeline.truncate(lastShared);
-    } else if (protocol.isPrefix()) { // otherwise the search goes on, so that one copy suffices
-      throw new DivergentHistoryException(lastShared, journal.epochs());
     }
   }
 

@@ -2,7 +2,6 @@ package io.hotpair.engine.kernel.watchdog;
 
 import io.hotpair.engine.kernel.model.Ballot;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
-import io.hotpair.engine.kernel.model.NodeDetails;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.model.Promise;
@@ -27,7 +26,6 @@ public final class FakeProcess {
   final FakeDirectory directory;
   ClusterConfiguration configuration = TERMS;
   WireVersions wire = FIRST_WIRE;
-  NodeDetails details = NodeDetails.NONE;
   public long incarnation;
   public View view = View.NONE;
   boolean isRunning = true;
@@ -64,8 +62,7 @@ public final class FakeProcess {
         wire,
         directory.storage(processId),
         isObserver,
-        directory.kept.timeline(),
-        details);
+        directory.kept.timeline());
   }
 
   void onWelcome(RegistrationResponse answer) {

@@ -35,10 +35,6 @@ public final class FollowedSites {
     stored = storedView;
   }
 
-  public Sites configured() {
-    return sites;
-  }
-
   public boolean exist() {
     return sites.exist();
   }

@@ -199,7 +199,7 @@ public final class WireRule {
     return supported[speaker].newest != 0 && nowNs - supported[speaker].atNs < freshNs;
   }
 
-  public int version() {
+  private int version() {
     return register.metadata().wireVersion();
   }
 }

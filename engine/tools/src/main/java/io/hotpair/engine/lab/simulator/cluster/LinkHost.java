@@ -75,9 +75,9 @@ final class LinkHost implements SimClientStreams.Network, AnswerReceiver {
       link.checks().onConfirmation(node, frame);
     }
     if (frame.clusterId() == ClusterId.UNKNOWN) {
-      source.routes().sendFromLink(nic, frame);
+      source.routes().sendIngress(nic, frame, false);
     } else if (frame.clusterId() == link.sourceId()) {
-      source.routes().sendFromLink(nic, frame.from(RunParameters.CLUSTER_ID));
+      source.routes().sendIngress(nic, frame.from(RunParameters.CLUSTER_ID), false);
     }
     return SendResult.SENT;
   }

@@ -10,7 +10,6 @@ import io.hotpair.engine.internal.adapter.Registration;
 import io.hotpair.engine.internal.adapter.TransportPeerOutput;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.storage.NodeStorage;
-import io.hotpair.engine.kernel.model.NodeDetails;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.NodeSetup;
@@ -120,7 +119,7 @@ final class NodeProcess {
     node.past().onStart(lastAtStart);
     nic = sim.network().join(node.endpoint());
     sim.network().restart(node.endpoint(), sim.nowNs());
-    connect(output, directory, files);
+    connect(output, directory);
     embedded = new EmbeddedClient(sim, node, random.split());
     link().ifPresent(link -> link.connect(node));
   }
@@ -141,7 +140,7 @@ final class NodeProcess {
         sim.parameters().sites());
   }
 
-  private void connect(TransportPeerOutput output, SimDirectory directory, NodeStorage files) {
+  private void connect(TransportPeerOutput output, SimDirectory directory) {
     ClusterId cluster = new ClusterId((other, source) -> {});
     keeper = new MembershipKeeper(directory, pipeline, cluster);
     AdapterLog log = new AdapterLog((event, values) -> {}, new Notices());
@@ -149,17 +148,7 @@ final class NodeProcess {
     adapters =
         new NodeAdapters(
             pipeline,
-            new Registration(
-                own,
-                directory
-                    .open(random.anyLong())
-                    .with(
-                        NodeDetails.of(
-                            pipeline.protocol().sites().configured(), files.abandonedEnd())),
-                pipeline,
-                journal,
-                keeper,
-                log),
+            new Registration(own, directory.open(random.anyLong()), pipeline, journal, keeper, log),
             new HeartbeatSender(own, pipeline, journal, keeper, clocks),
             output,
             clocks,

@@ -1,7 +1,6 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.internal.adapter.MembershipKeeper;
-import io.hotpair.engine.kernel.model.NodeDetails;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.StorageIdentity;
@@ -66,8 +65,7 @@ final class SimDirectory implements MembershipKeeper.Store, StoredRegister.Store
         sim.builds().start(node.endpoint()),
         storage(),
         node.isObserver(),
-        Timeline.ROOT,
-        NodeDetails.NONE);
+        Timeline.ROOT);
   }
 
   private StorageIdentity storage() {
