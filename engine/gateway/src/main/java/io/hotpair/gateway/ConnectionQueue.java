@@ -166,7 +166,7 @@ final class ConnectionQueue {
 
   /**
    * Wakes the connections whose tick is due, but at most twice the share of the time since the last
-   * round. The ticks that one stall has brought together would otherwise stay together.
+   * check. After a stall, all ticks are due at once, and this limit spreads them out again.
    */
   private void wakeForTicks(long sinceNs, long nowNs) {
     long left = Math.max(MIN_TICKS_PER_ROUND, 2 * entries.size() * sinceNs / Math.max(1, tickNs));
