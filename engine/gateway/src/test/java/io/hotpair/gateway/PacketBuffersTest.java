@@ -47,6 +47,14 @@ class PacketBuffersTest {
   }
 
   @Test
+  void shouldDoubleTheCapacityUpToTheLimit() {
+    ByteBuffer full = PacketBuffers.allocate().position(PacketBuffers.INITIAL_CAPACITY);
+    ByteBuffer doubled = PacketBuffers.grow(full, 1, 3_000);
+    assertEquals(2_048, doubled.capacity());
+    assertEquals(3_000, PacketBuffers.grow(doubled, 1_500, 3_000).capacity());
+  }
+
+  @Test
   void shouldReadTheLongestPacketAfterAShortOne() throws IOException, RefusedException {
     List<byte[]> operations = List.of(bytes(10), bytes(Soup.MAX_PAYLOAD_LENGTH - Long.BYTES));
     ByteBuffer input = ByteBuffer.allocate(2 * Soup.MAX_PACKET_LENGTH);
