@@ -235,6 +235,10 @@
     <field name="oldestWire" id="16" type="uint16" description="This field and the next give the range of wire versions that the process supports."/>
     <field name="newestWire" id="17" type="uint16"/>
     <field name="timeline" id="40" type="timelineIds" sinceVersion="6" description="The timeline of the node's stored view."/>
+    <field name="firstSite" id="41" type="int64" sinceVersion="10" description="This field and the next hold the nodes of each site in the node's own settings, with one bit per node id."/>
+    <field name="secondSite" id="42" type="int64" sinceVersion="10"/>
+    <field name="abandonedEpoch" id="43" type="int64" sinceVersion="10" description="This field and the next give the last record of a history that the node has set aside, or 0."/>
+    <field name="abandonedSequence" id="44" type="int64" sinceVersion="10"/>
     <data name="clusterName" id="20" type="utf8Bytes"/>
     <data name="machineId" id="21" type="utf8Bytes"/>
     <data name="bootId" id="22" type="utf8Bytes"/>

@@ -150,10 +150,24 @@ class FrameRefusalTest {
   @Test
   void shouldKeepEveryMessageOfVersion5ReadableForThatVersion() {
     for (String name : FrameSamples.ofVersion(5).keySet()) {
-      byte[] frame = FrameSamples.all().get(name);
+      byte[] frame = name.equals("Join") ? shortJoin() : FrameSamples.all().get(name);
       FrameCheck.markCompatible(new UnsafeBuffer(frame));
       assertArrayEquals(FrameSamples.ofVersion(6).get(name), frame, name);
     }
+  }
+
+  /** A node leaves the fields of version 10 out while an older watchdog may run. */
+  private static byte[] shortJoin() {
+    byte[] frame = FrameSamples.ofVersion(9).get("Join");
+    frame[VERSION_OFFSET] = 10;
+    return frame;
+  }
+
+  @Test
+  void shouldNotMarkAJoinWithTheFieldsOfVersion10AsOlder() {
+    byte[] frame = FrameSamples.all().get("Join");
+    FrameCheck.markCompatible(new UnsafeBuffer(frame));
+    assertEquals(10, frame[VERSION_OFFSET]);
   }
 
   @Test

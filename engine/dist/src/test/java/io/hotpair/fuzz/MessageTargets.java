@@ -8,6 +8,7 @@ import io.hotpair.engine.internal.wire.RegistrationResponseFrame;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
+import io.hotpair.engine.kernel.model.NodeDetails;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.model.ProcessRegistration;
@@ -320,7 +321,8 @@ public final class MessageTargets {
             SpeaksFrame.OWN,
             HOME,
             false,
-            Timeline.ROOT);
+            Timeline.ROOT,
+            NodeDetails.NONE);
     Promise promise = new Promise(request, 5, 1, KEPT, new Member(3, 9));
     RegistrationResponse welcome =
         new RegistrationResponse(7, 4, 5, configuration, "reason", Timeline.ROOT);

@@ -28,6 +28,9 @@ import java.util.stream.Stream;
  *
  * <p>A running node only schedules the move, by writing the SET-ASIDE file. The move happens the
  * next time that the journal is opened, before any record is read.
+ *
+ * <p>A node that will keep a part of its files has them copied instead. The copies are hard links
+ * if possible, so they take no time and no space. A truncation changes no existing file.
  */
 public final class SetAside {
   /** The name of the subdirectory that holds the journals that were moved aside. */
@@ -38,6 +41,7 @@ public final class SetAside {
   private static final int KEPT = 3;
   private static final String NUMBER = "number";
   private static final String NAMES = "names";
+  private static final String KEEP = "keep";
 
   /** What a node keeps in each subdirectory. The root of a disk may hold other files as well. */
   private static final Map<String, Predicate<String>> OWN_NAMES =
@@ -49,6 +53,19 @@ public final class SetAside {
               "(\\.part-)?s\\d+-e\\d+(-l\\d+)?|\\.outputs-.*|\\.deleted|BASELINE|REQUEST(\\.failed)?"),
           NodeFiles.OUTPUTS,
           matching("segments|NODE|MEMBERSHIP|INCARNATION|LOCK|LOST-WRITES|SET-ASIDE"));
+
+  private enum Transfer {
+    MOVE,
+    COPY;
+
+    void apply(Path from, Path to) throws IOException {
+      if (this == MOVE) {
+        Files.move(from, to);
+      } else {
+        LinkedCopy.create(from, to);
+      }
+    }
+  }
 
   private SetAside() {}
 
@@ -66,12 +83,24 @@ public final class SetAside {
    * @throws JournalException if the disk fails.
    */
   public static Path order(Path directory, List<String> besides) {
+    return order(directory, besides, Transfer.MOVE);
+  }
+
+  /** Like {@link #order(Path, List)}, but the files will also stay where they are. */
+  public static Path orderCopy(Path directory, List<String> besides) {
+    return order(directory, besides, Transfer.COPY);
+  }
+
+  private static Path order(Path directory, List<String> besides, Transfer transfer) {
     try {
       long number =
           1 + kept(directory, besides).stream().mapToLong(SetAside::numberOf).max().orElse(0);
       Map<String, String> values = new LinkedHashMap<>();
       values.put(NUMBER, Long.toString(number));
       values.put(NAMES, String.join("/", besides));
+      if (transfer == Transfer.COPY) {
+        values.put(KEEP, "1");
+      }
       DurableFiles.replace(directory.resolve(ORDER_NAME), KeyValueFile.format(values));
       return target(directory, number);
     } catch (IOException e) {
@@ -151,6 +180,7 @@ public final class SetAside {
     long number = values.number(NUMBER);
     List<String> besides = List.of(values.text(NAMES).split("/", -1));
     Path target = target(directory, number);
+    Transfer transfer = values.has(KEEP) ? Transfer.COPY : Transfer.MOVE;
     requireDisks(directory, besides);
     DurableFiles.createDirectories(target);
     NodeIdentity.copy(directory, target);
@@ -158,7 +188,7 @@ public final class SetAside {
     for (Path from : moved(directory, besides)) {
       if (Files.exists(from)) {
         forceAll(from);
-        move(from, target.resolve(from.getFileName()), number, isTargetSeparate);
+        move(from, target.resolve(from.getFileName()), number, isTargetSeparate, transfer);
       }
     }
     DurableFiles.forceDirectory(target);
@@ -193,7 +223,8 @@ public final class SetAside {
   }
 
   /** Every step can be repeated, so the next start finishes a move that a crash has interrupted. */
-  private static void move(Path from, Path to, long number, boolean isTargetSeparate)
+  private static void move(
+      Path from, Path to, long number, boolean isTargetSeparate, Transfer transfer)
       throws IOException {
     boolean staysInPlace =
         isTargetSeparate
@@ -201,7 +232,7 @@ public final class SetAside {
             || DiskLayout.isSeparate(from.resolve(SegmentStore.DIRECTORY_NAME))
             || !numbered(from, INNER_PREFIX).isEmpty();
     if (!staysInPlace || !Files.isDirectory(from)) {
-      Files.move(from, to);
+      transfer.apply(from, to);
       return;
     }
     Path inner = from.resolve(INNER_PREFIX + number);
@@ -213,9 +244,9 @@ public final class SetAside {
         continue;
       }
       if (name.equals(SegmentStore.DIRECTORY_NAME)) {
-        move(entry, inner.resolve(name), number, false);
+        move(entry, inner.resolve(name), number, false, transfer);
       } else {
-        Files.move(entry, inner.resolve(name));
+        transfer.apply(entry, inner.resolve(name));
       }
     }
     DurableFiles.forceDirectory(inner);

@@ -47,6 +47,10 @@ public final class KeyValueFile {
         .replaceFirst("^ ", "\\\\ ");
   }
 
+  public boolean has(String key) {
+    return values.containsKey(key);
+  }
+
   public String text(String key) {
     String value = values.getProperty(key);
     if (value == null) {

@@ -57,6 +57,33 @@ class SetAsideTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"unused", "segments", "snapshots", SetAside.DIRECTORY_NAME})
+  void shouldMakeACopyThatATruncationDoesNotChange(String separate, @TempDir Path disk)
+      throws IOException {
+    Files.createSymbolicLink(directory.resolve(separate), disk);
+    try (ChronicleJournal journal = open()) {
+      records.append(journal, 1, 8, 10);
+    }
+    Path snapshot = Files.createDirectories(directory.resolve("snapshots")).resolve("s1-e1");
+    Files.writeString(snapshot, "state");
+    Path kept = SetAside.orderCopy(directory, List.of("snapshots", "missing"));
+    byte[] order = Files.readAllBytes(directory.resolve(SetAside.ORDER_NAME));
+    SetAside.carryOut(directory);
+    Files.write(directory.resolve(SetAside.ORDER_NAME), order); // as after a crash at the last step
+
+    try (ChronicleJournal journal = open()) {
+      assertEquals(10, journal.lastSequence());
+      journal.cut(4);
+      records.append(journal, 2, 8, 3);
+      journal.force();
+    }
+
+    assertEquals(7, JournalReader.open(directory).lastSequence());
+    assertEquals(10, JournalReader.open(kept).lastSequence());
+    assertTrue(Files.isSameFile(snapshot, kept.resolve("snapshots").resolve("s1-e1")), "no space");
+  }
+
   @Test
   void shouldResumeAfterACrash() throws IOException {
     try (ChronicleJournal journal = open()) {

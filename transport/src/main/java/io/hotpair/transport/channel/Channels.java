@@ -6,6 +6,8 @@ import io.hotpair.transport.TransportException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
@@ -26,6 +28,9 @@ public final class Channels {
 
   /** The TTL exceeds the number of routers between any two hosts of an organization. */
   private static final String ROUTED = "|ttl=32";
+
+  /** The alias of a destination that may decline its stream, as an inactive node does (X4). */
+  public static final String OPTIONAL = "optional";
 
   private static final String LOOPBACK = "127.0.0.1";
 
@@ -72,6 +77,24 @@ public final class Channels {
    * @param from the sender: a node id or {@link Topology#WATCHDOG_ID}.
    */
   public ChannelSpec publication(StreamKind kind, int from) {
+    ChannelSpec spec = toAll(kind, from);
+    return kind == StreamKind.RECORDS ? optional(spec) : spec;
+  }
+
+  /**
+   * Returns a further control publication, for the frequent messages that a receiver may decline.
+   */
+  public ChannelSpec optionalControlPublication(int from) {
+    return optional(toAll(StreamKind.CONTROL, from));
+  }
+
+  private ChannelSpec optional(ChannelSpec spec) {
+    String alias = topology.hasSites() ? "|" + CommonContext.ALIAS_PARAM_NAME + "=" + OPTIONAL : "";
+    List<String> destinations = spec.destinations().stream().map(each -> each + alias).toList();
+    return new ChannelSpec(spec.purpose(), spec.channel(), spec.streamId(), destinations);
+  }
+
+  private ChannelSpec toAll(StreamKind kind, int from) {
     String purpose = kind + " feed of " + name(from);
     return switch (topology.mode()) {
       case MULTICAST ->
@@ -81,6 +104,24 @@ public final class Channels {
       case IPC ->
           new ChannelSpec(purpose, params.ipcSender(kind), ipcStream(kind, from), List.of());
     };
+  }
+
+  /**
+   * Returns the publications on which a node sends catch-up data, by the receiver's id. With
+   * unicast, each receiver has its own, so that it sets its own pace and gets nobody else's data
+   * (N5). Otherwise the map is empty, because one {@link #publication} reaches all receivers.
+   */
+  public SortedMap<Integer, ChannelSpec> catchUpPublications(int from) {
+    StreamKind kind = StreamKind.CATCH_UP;
+    SortedMap<Integer, ChannelSpec> specs = new TreeMap<>();
+    if (topology.mode() == Topology.Mode.UNICAST) {
+      for (int to : others(kind, from)) {
+        String purpose = kind + " feed of " + name(from) + " to " + name(to);
+        List<String> destination = List.of(destination(topology.host(to), port(kind, to)));
+        specs.put(to, new ChannelSpec(purpose, toMany(kind), kind.streamId(), destination));
+      }
+    }
+    return specs;
   }
 
   /**
@@ -113,6 +154,14 @@ public final class Channels {
 
   /** Returns the publication on which a client sends to all nodes. */
   public ChannelSpec ingressPublication() {
+    return optional(linkPublication());
+  }
+
+  /**
+   * Like {@link #ingressPublication}, but no node may decline it. An inactive node needs a link's
+   * confirmations to prune its outputs (X3).
+   */
+  public ChannelSpec linkPublication() {
     StreamKind kind = StreamKind.INGRESS;
     String purpose = "ingress of a client";
     return switch (topology.mode()) {

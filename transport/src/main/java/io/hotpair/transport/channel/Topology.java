@@ -166,7 +166,11 @@ public final class Topology {
    * nodes.
    */
   public SortedSet<Integer> queriedIds() {
-    return firstSite == 0 ? observerIds() : followerIds();
+    return hasSites() ? followerIds() : observerIds();
+  }
+
+  public boolean hasSites() {
+    return firstSite != 0;
   }
 
   /** Returns whether two nodes are in different sites. */

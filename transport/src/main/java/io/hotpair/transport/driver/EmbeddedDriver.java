@@ -12,6 +12,7 @@ import io.hotpair.transport.memory.ClientCapacity;
 import io.hotpair.transport.memory.SharedMemory;
 import io.hotpair.transport.memory.StreamBudget;
 import io.hotpair.transport.socket.Bursts;
+import io.hotpair.transport.socket.DecliningPorts;
 import io.hotpair.transport.socket.Gate;
 import io.hotpair.transport.socket.IdleSignals;
 import io.hotpair.transport.socket.ImageAdmission;
@@ -36,6 +37,7 @@ final class EmbeddedDriver implements AutoCloseable {
   private final DirectoryRepair repair;
   private final TurnClock turnClock = new TurnClock();
   private final Bursts bursts = new Bursts();
+  private final DecliningPorts declining = new DecliningPorts();
   private final SteadyInvoker invoker;
 
   /** Starts the driver. {@code sockets} is null if the driver has its own threads. */
@@ -79,7 +81,8 @@ final class EmbeddedDriver implements AutoCloseable {
     Gate senders = keys.newGate();
     PathWarnings warnings = new PathWarnings(context.errorHandler, System::nanoTime);
     var policy =
-        new ReceiveEndpoint.Policy(keys.newGate(), keys.speakers(), room, images, warnings);
+        new ReceiveEndpoint.Policy(
+            keys.newGate(), keys.speakers(), room, images, warnings, declining);
     var names =
         new HostNames(context.hostLookup, HostNames.LOOKUP_INTERVAL_NS, context.errorHandler);
     names.onEachCycle(repair::poll);
@@ -148,6 +151,10 @@ final class EmbeddedDriver implements AutoCloseable {
         driver.context().nanoClock(),
         sockets,
         () -> sent.getPlain() + received.getPlain());
+  }
+
+  DecliningPorts declining() {
+    return declining;
   }
 
   StreamBudget budget() {

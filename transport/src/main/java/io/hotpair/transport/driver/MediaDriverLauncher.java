@@ -308,6 +308,16 @@ public final class MediaDriverLauncher implements AutoCloseable {
   }
 
   /**
+   * Sets whether a subscription's port declines the streams that their senders regard as optional
+   * (X4). An external driver declines nothing. Thread-safe.
+   */
+  public void decline(int port, boolean isDeclining) {
+    if (embedded != null) {
+      embedded.declining().set(port, isDeclining);
+    }
+  }
+
+  /**
    * Simulates a network partition for tests, by dropping all datagrams that arrive on a
    * subscription's port. Call this on the thread that invokes the driver.
    *

@@ -9,6 +9,15 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public interface FrameSink extends AutoCloseable {
+  /** The address of all receivers. */
+  int ALL = -1;
+
+  /**
+   * Names the receiver of the following frames, or {@link #ALL}. A stream that several receivers
+   * share still sends every frame to all of them.
+   */
+  default void address(int receiverId) {}
+
   /** Sends a frame. */
   SendResult offer(DirectBuffer frame, int offset, int length);
 

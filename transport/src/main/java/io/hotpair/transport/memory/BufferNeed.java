@@ -84,21 +84,34 @@ public final class BufferNeed {
    */
   public static BufferNeed ofNode(Topology topology) {
     int nodes = topology.nodeIds().size();
-    // A node sends two control streams. It receives two from each other node and one from the
-    // watchdog.
+    // A node sends two control streams. It receives two from each other node, and the
+    // watchdog's.
     long always =
         DRIVER
-            + (2L * topology.followerIds().size() + 1) * of(StreamKind.CONTROL, topology)
+            + (2L * topology.followerIds().size() + watchdogStreams(topology))
+                * of(StreamKind.CONTROL, topology)
             + nodes * of(StreamKind.RECORDS, topology)
             + of(StreamKind.INGRESS, topology)
             + of(StreamKind.ANSWERS, topology);
-    long bytes = always + nodes * of(StreamKind.CATCH_UP, topology);
+    long bytes = always + (nodes - 1L + sentCatchUps(topology)) * of(StreamKind.CATCH_UP, topology);
     return new BufferNeed(Kind.NODE, 1, "a node with one client", topology, always, bytes);
+  }
+
+  /** With sites, a watchdog has a second control stream, which the inactive site declines. */
+  private static int watchdogStreams(Topology topology) {
+    return topology.hasSites() ? 2 : 1;
+  }
+
+  /** With unicast, a node has a catch-up stream for each other node and each observer. */
+  private static int sentCatchUps(Topology topology) {
+    return topology.mode() == Topology.Mode.UNICAST
+        ? Math.max(1, topology.followerIds().size() - 1)
+        : 1;
   }
 
   /** Returns the memory that a watchdog needs. */
   public static BufferNeed ofWatchdog(Topology topology) {
-    long streams = 2L * topology.followerIds().size() + 1;
+    long streams = 2L * topology.followerIds().size() + watchdogStreams(topology);
     long always = DRIVER + streams * of(StreamKind.CONTROL, topology);
     return new BufferNeed(Kind.WATCHDOG, 1, "the watchdog", topology, always, always);
   }
@@ -152,12 +165,21 @@ public final class BufferNeed {
     return switch (kind) {
       case NODE ->
           new Reserves(
-              driver + 2 * control + replication,
+              driver
+                  + 2 * control
+                  + inAllGroups(StreamKind.RECORDS)
+                  + sentCatchUps(topology) * inAllGroups(StreamKind.CATCH_UP),
               3 * control * (controlStreams - 1),
               2 * replication * Math.max(1, topology.nodeIds().size() - 1),
               inAllGroups(StreamKind.INGRESS) + inAllGroups(StreamKind.ANSWERS),
               bytes);
-      case WATCHDOG -> new Reserves(driver + control, 3 * control * controlStreams, 0, 0, bytes);
+      case WATCHDOG ->
+          new Reserves(
+              driver + watchdogStreams(topology) * control,
+              3 * control * controlStreams,
+              0,
+              0,
+              bytes);
       case CLIENT -> null;
     };
   }

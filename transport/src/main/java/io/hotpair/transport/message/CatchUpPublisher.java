@@ -77,6 +77,7 @@ public final class CatchUpPublisher implements AutoCloseable {
         .epoch(epoch);
     FrameCheck.markCompatible(prefix);
     FrameCheck.putDataLength(prefix, PREFIX_LENGTH, length);
+    sink.address(targetId);
     return sink.offer(prefix, PREFIX_LENGTH, record, offset, length);
   }
 
@@ -115,6 +116,7 @@ public final class CatchUpPublisher implements AutoCloseable {
         .pieceOffset(pieceOffset);
     FrameCheck.markCompatible(chunkPrefix);
     FrameCheck.putDataLength(chunkPrefix, CHUNK_PREFIX_LENGTH, length);
+    sink.address(targetId);
     return sink.offer(chunkPrefix, CHUNK_PREFIX_LENGTH, piece, 0, length);
   }
 
@@ -143,6 +145,7 @@ public final class CatchUpPublisher implements AutoCloseable {
         .sessionId(sessionId)
         .isWanted((short) (isWanted ? 1 : 0));
     FrameCheck.markCompatible(requestFrame);
+    sink.address(FrameSink.ALL);
     return sink.offer(requestFrame, 0, REQUEST_LENGTH);
   }
 
@@ -150,6 +153,7 @@ public final class CatchUpPublisher implements AutoCloseable {
   public SendResult forced(int nodeId, long incarnation) {
     forced.wrapAndApplyHeader(forcedFrame, 0, header).nodeId(nodeId).incarnation(incarnation);
     FrameCheck.markCompatible(forcedFrame);
+    sink.address(FrameSink.ALL);
     return sink.offer(forcedFrame, 0, FORCED_LENGTH);
   }
 

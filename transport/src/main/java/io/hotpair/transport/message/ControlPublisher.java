@@ -39,6 +39,7 @@ public final class ControlPublisher implements AutoCloseable {
   private static final int BUFFER_LENGTH = 1376;
 
   private final FrameSink sink;
+  private final FrameSink optional;
   private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BUFFER_LENGTH]);
   private final MessageHeaderEncoder header = new MessageHeaderEncoder();
   private final HeartbeatEncoder heartbeat = new HeartbeatEncoder();
@@ -54,7 +55,13 @@ public final class ControlPublisher implements AutoCloseable {
 
   /** Creates a publisher that writes to a sink, and closes the sink when it is closed. */
   public ControlPublisher(FrameSink sink) {
+    this(sink, sink);
+  }
+
+  /** Creates a publisher with another sink for {@link #sendOptional}, which the caller closes. */
+  public ControlPublisher(FrameSink sink, FrameSink optional) {
     this.sink = sink;
+    this.optional = optional;
   }
 
   /**
@@ -82,6 +89,17 @@ public final class ControlPublisher implements AutoCloseable {
   public JoinEncoder beginJoin() {
     begunTemplateId = JoinEncoder.TEMPLATE_ID;
     return join.wrapAndApplyHeader(buffer, 0, header);
+  }
+
+  /**
+   * Like {@link #beginJoin}, but without the fields of wire version 10, which the texts overwrite.
+   * A watchdog before version 9 would drop the longer frame.
+   */
+  public JoinEncoder beginShortJoin() {
+    int blockLength = JoinEncoder.firstSiteEncodingOffset();
+    beginJoin().limit(FrameCheck.HEADER_LENGTH + blockLength);
+    header.blockLength(blockLength);
+    return join;
   }
 
   /**
@@ -135,18 +153,26 @@ public final class ControlPublisher implements AutoCloseable {
    * @return true if the message was sent.
    */
   public boolean send() {
-    return offer(
-        switch (begunTemplateId) {
-          case HeartbeatEncoder.TEMPLATE_ID -> heartbeat.encodedLength();
-          case ViewEncoder.TEMPLATE_ID -> view.encodedLength();
-          case JoinEncoder.TEMPLATE_ID -> join.encodedLength();
-          case WelcomeEncoder.TEMPLATE_ID -> welcome.encodedLength();
-          case PrepareEncoder.TEMPLATE_ID -> prepare.encodedLength();
-          case PromiseEncoder.TEMPLATE_ID -> promise.encodedLength();
-          case SpeaksEncoder.TEMPLATE_ID -> speaks.encodedLength();
-          case SiteReportEncoder.TEMPLATE_ID -> siteReport.encodedLength();
-          default -> throw new IllegalStateException("no message was begun");
-        });
+    return offer(sink, begunLength());
+  }
+
+  /** Like {@link #send()}, but the processes of the inactive site may go without it (X4). */
+  public boolean sendOptional() {
+    return offer(optional, begunLength());
+  }
+
+  private int begunLength() {
+    return switch (begunTemplateId) {
+      case HeartbeatEncoder.TEMPLATE_ID -> heartbeat.encodedLength();
+      case ViewEncoder.TEMPLATE_ID -> view.encodedLength();
+      case JoinEncoder.TEMPLATE_ID -> join.encodedLength();
+      case WelcomeEncoder.TEMPLATE_ID -> welcome.encodedLength();
+      case PrepareEncoder.TEMPLATE_ID -> prepare.encodedLength();
+      case PromiseEncoder.TEMPLATE_ID -> promise.encodedLength();
+      case SpeaksEncoder.TEMPLATE_ID -> speaks.encodedLength();
+      case SiteReportEncoder.TEMPLATE_ID -> siteReport.encodedLength();
+      default -> throw new IllegalStateException("no message was begun");
+    };
   }
 
   /**
@@ -164,7 +190,7 @@ public final class ControlPublisher implements AutoCloseable {
         .epoch(epoch)
         .held(held)
         .committed(committed);
-    return offer(AckEncoder.BLOCK_LENGTH);
+    return offer(sink, AckEncoder.BLOCK_LENGTH);
   }
 
   /**
@@ -174,8 +200,12 @@ public final class ControlPublisher implements AutoCloseable {
    * @return true if the frame was sent.
    */
   public boolean send(MutableDirectBuffer frame, int length) {
+    return send(sink, frame, length);
+  }
+
+  private static boolean send(FrameSink to, MutableDirectBuffer frame, int length) {
     FrameCheck.markCompatible(frame);
-    return sink.offer(frame, 0, length) == SendResult.SENT;
+    return to.offer(frame, 0, length) == SendResult.SENT;
   }
 
   /**
@@ -191,7 +221,7 @@ public final class ControlPublisher implements AutoCloseable {
     sink.close();
   }
 
-  private boolean offer(int bodyLength) {
-    return send(buffer, FrameCheck.HEADER_LENGTH + bodyLength);
+  private boolean offer(FrameSink to, int bodyLength) {
+    return send(to, buffer, FrameCheck.HEADER_LENGTH + bodyLength);
   }
 }

@@ -31,6 +31,7 @@ final class RelaySink implements FrameSink {
   /** Sets the sender and the target of subsequent frames. */
   void address(int nodeId, int targetId) {
     envelope.nodeId(nodeId).targetId(targetId);
+    stream.address(targetId);
   }
 
   @Override

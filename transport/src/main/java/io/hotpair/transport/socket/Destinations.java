@@ -19,6 +19,9 @@ import java.util.concurrent.TimeUnit;
  * <p>Aeron's own list is not used, for two reasons. After a send error for one host, it repeats the
  * datagram for ever, which stops the stream for all hosts (N1). And it resolves a name again only
  * after 5 s of silence, which never comes if another cluster has inherited the old address.
+ *
+ * <p>An optional destination may decline the stream ({@link DeclinedStreams}). It then gets one
+ * datagram a second, and its reply shows whether it still declines.
  */
 final class Destinations {
   /** Longer than the interval between the status messages of an idle receiver. */
@@ -37,6 +40,9 @@ final class Destinations {
 
   /** How long a destination gets no bursts after the kernel has refused one. Routes can change. */
   static final long REFUSAL_NS = TimeUnit.SECONDS.toNanos(10);
+
+  /** Exceeds the time for which a receiver keeps an image, so that no probe leaves a gap in one. */
+  static final long PROBE_NS = TimeUnit.SECONDS.toNanos(1);
 
   /** The methods work like {@link SendingSocket#send}. */
   interface Sockets {
@@ -57,6 +63,9 @@ final class Destinations {
 
     private final InetSocketAddress address;
     private final boolean isGroup;
+    private final boolean isOptional;
+    private boolean hasDeclined;
+    private long probedNs;
     private long heardNs;
     private boolean isFailing;
     private long failingSinceNs;
@@ -69,8 +78,9 @@ final class Destinations {
     /** The name's previous address, which also gets the datagrams, or null. */
     private Destination former;
 
-    private Destination(String name, InetSocketAddress address, long nowNs) {
+    private Destination(String name, InetSocketAddress address, boolean isOptional, long nowNs) {
       this.name = name;
+      this.isOptional = isOptional;
       this.address = address;
       isGroup = !address.isUnresolved() && address.getAddress().isMulticastAddress();
       sinceNs = nowNs;
@@ -81,6 +91,12 @@ final class Destinations {
 
     private boolean takesBursts(long nowNs) {
       return !isFailing && !isSilent(nowNs) && nowNs - noBurstsUntilNs >= 0;
+    }
+
+    private boolean takeProbe(long nowNs) {
+      boolean isDue = nowNs - probedNs >= PROBE_NS;
+      probedNs = isDue ? nowNs : probedNs;
+      return isDue;
     }
 
     private void suspendBursts(long untilNs) {
@@ -105,22 +121,29 @@ final class Destinations {
   }
 
   /** Adds a destination of the form host:port. */
-  void add(String endpoint, InetSocketAddress address, long nowNs) {
+  void add(String endpoint, InetSocketAddress address, boolean isOptional, long nowNs) {
     String host = endpoint.substring(0, endpoint.lastIndexOf(':'));
-    destinations.add(new Destination(HostEndpoints.isLiteral(host) ? null : host, address, nowNs));
+    String name = HostEndpoints.isLiteral(host) ? null : host;
+    destinations.add(new Destination(name, address, isOptional, nowNs));
   }
 
   /** Returns false if no destination has room. A send error counts as a lost datagram. */
   boolean send(ByteBuffer datagram, long nowNs) {
     int start = datagram.position();
-    boolean isSent = destinations.isEmpty();
+    boolean isWanted = false;
+    boolean isSent = false;
     for (int i = 0; i < destinations.size(); i++) {
       for (Destination to = destinations.get(i); to != null; to = to.former) {
-        isSent |= sendTo(to, datagram, nowNs);
+        if (!to.hasDeclined) {
+          isWanted = true;
+          isSent |= sendTo(to, datagram, nowNs);
+        } else if (DatagramKind.isData(DatagramKind.at(datagram, start)) && to.takeProbe(nowNs)) {
+          sendTo(to, datagram, nowNs);
+        }
         datagram.position(start);
       }
     }
-    return isSent;
+    return isSent || !isWanted;
   }
 
   /** Returns whether any destination would get a burst in one call. */
@@ -135,13 +158,19 @@ final class Destinations {
 
   /** Like {@link #send(ByteBuffer, long)}, for all datagrams of a burst. */
   boolean send(Segments burst, long nowNs) {
+    boolean isWanted = false;
     boolean isSent = false;
     for (int i = 0; i < destinations.size(); i++) {
       for (Destination to = destinations.get(i); to != null; to = to.former) {
-        isSent |= sendTo(to, burst, nowNs);
+        if (!to.hasDeclined) {
+          isWanted = true;
+          isSent |= sendTo(to, burst, nowNs);
+        } else if (to.takeProbe(nowNs)) {
+          sendTo(to, burst.datagram(0), nowNs);
+        }
       }
     }
-    return isSent;
+    return isSent || !isWanted;
   }
 
   private boolean sendTo(Destination to, Segments burst, long nowNs) {
@@ -213,6 +242,21 @@ final class Destinations {
     }
   }
 
+  /** Notes whether a receiver wants to decline the stream, and returns whether it may and does. */
+  boolean onDemand(InetSocketAddress source, boolean isDeclining, long nowNs) {
+    boolean hasDeclined = false;
+    for (int i = 0; i < destinations.size(); i++) {
+      for (Destination to = destinations.get(i); to != null; to = to.former) {
+        if (to.isOptional && to.address.equals(source)) {
+          to.probedNs = to.hasDeclined ? to.probedNs : nowNs;
+          to.hasDeclined = isDeclining;
+          hasDeclined = isDeclining;
+        }
+      }
+    }
+    return hasDeclined;
+  }
+
   /** Moves each destination to the address that its name has now. */
   void followNames(long nowNs) {
     for (int i = 0; i < destinations.size(); i++) {
@@ -237,8 +281,8 @@ final class Destinations {
     if (address == null || address.equals(known.address.getAddress())) {
       return known;
     }
-    var moved =
-        new Destination(known.name, new InetSocketAddress(address, known.address.getPort()), nowNs);
+    var target = new InetSocketAddress(address, known.address.getPort());
+    var moved = new Destination(known.name, target, known.isOptional, nowNs);
     Destination replying = known.isSilent(nowNs) ? known.former : known;
     if (known.former != null && known.former.address.equals(moved.address)) {
       moved.heardNs = known.former.heardNs;

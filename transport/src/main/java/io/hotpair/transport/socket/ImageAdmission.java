@@ -74,18 +74,23 @@ public final class ImageAdmission implements CongestionControlSupplier {
     if (lease == null) {
       starved.add(Hashing.compoundKey(sessionId, streamId));
     }
-    // A transfer to a distant replica needs all of the window that its sender provides.
-    int wanted =
+    // A transfer to a distant replica may need all of the window that its sender provides.
+    CongestionWindow window =
         streamId == StreamKind.CATCH_UP.streamId()
-            ? context.socketRcvbufLength()
-            : context.initialWindowLength();
-    int window = Math.min(term / 2, wanted);
+            ? CongestionWindow.adaptive(Math.min(term / 2, context.socketRcvbufLength()), mtu)
+            : CongestionWindow.fixed(Math.min(term / 2, context.initialWindowLength()));
     return new StaticWindowCongestionControl(
         id, channel, streamId, sessionId, term, mtu, control, source, clock, context, counters) {
       @Override
+      public int initialWindowLength() {
+        return window.length();
+      }
+
+      @Override
       public long onTrackRebuild(
           long nowNs, long read, long reported, long highest, long from, long to, boolean hasLoss) {
-        return CongestionControl.packOutcome(window, false);
+        window.onProgress(to, hasLoss);
+        return CongestionControl.packOutcome(window.length(), false);
       }
 
       @Override

@@ -12,6 +12,7 @@ import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.hotpair.transport.channel.StreamKind;
 import io.hotpair.transport.frame.FrameRejections.Reason;
+import io.hotpair.transport.keys.KnownClient;
 import io.hotpair.transport.memory.ClientCapacity;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -46,7 +47,8 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
       Speakers speakers,
       ClientCapacity room,
       ImageAdmission images,
-      PathWarnings warnings) {}
+      PathWarnings warnings,
+      DecliningPorts declining) {}
 
   private enum Insertion {
     STORED,
@@ -80,6 +82,7 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
   private final ReadySocket socket;
 
   private final IdleSignals signals;
+  private final DeclinedStreams declined;
   private final InboundStreams streams;
   private final SenderChecks senders;
   private final AtomicCounter overruns;
@@ -113,6 +116,9 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
     clock = context.receiverCachedNanoClock();
     socket = new ReadySocket(sockets, false);
     signals = new IdleSignals(context.receiverCachedNanoClock());
+    declined =
+        new DeclinedStreams(
+            policy.declining().isDeclining(channel.remoteData().getPort()), this::transmit);
     streams = new InboundStreams(context.receiverCachedNanoClock());
     senders = new SenderChecks(policy, streams, new CheckedEndpoint());
     overruns = context.systemCounters().get(SystemCounterDescriptor.FLOW_CONTROL_OVER_RUNS);
@@ -139,6 +145,7 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
 
   @Override
   public InetSocketAddress receive(ByteBuffer buffer) {
+    declined.poll();
     if (!isReadingBatch && reader != null) {
       reader.beginBatch();
     }
@@ -172,17 +179,19 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
 
   @Override
   public int sendTo(ByteBuffer frame, InetSocketAddress sender) {
+    KnownClient recipient = senders.recipientOf(frame);
     if (DatagramKind.at(frame, 0) == HeaderFlyweight.HDR_TYPE_SM) {
       int flags = HeaderFlyweight.FLAGS_FIELD_OFFSET;
       frame.put(flags, (byte) (frame.get(flags) | Segments.ACCEPTED_FLAG));
+      declined.onStatus(frame, sender, recipient, clock.nanoTime());
     }
-    if (signals.isSuppressed(frame)) {
-      return frame.remaining();
-    }
+    return signals.isSuppressed(frame) ? frame.remaining() : transmit(frame, sender, recipient);
+  }
+
+  private int transmit(ByteBuffer frame, InetSocketAddress sender, KnownClient recipient) {
     try {
       return sendDatagramChannel.isOpen()
-          ? gate.sent(
-              sendDatagramChannel.send(gate.seal(frame, senders.recipientOf(frame)), sender))
+          ? gate.sent(sendDatagramChannel.send(gate.seal(frame, recipient), sender))
           : 0;
     } catch (IOException e) {
       warnings.onSendFailed(sender, e);

@@ -14,6 +14,7 @@ import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.NakFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
+import io.hotpair.transport.channel.Channels;
 import io.hotpair.transport.channel.StreamKind;
 import io.hotpair.transport.frame.FrameRejections.Reason;
 import io.hotpair.transport.keys.DatagramSeal;
@@ -103,6 +104,7 @@ public final class SendEndpoint extends SendChannelEndpoint {
       destinations.add(
           NetworkUtil.formatAddressAndPort(connectAddress.getAddress(), connectAddress.getPort()),
           connectAddress,
+          false,
           0);
     }
   }
@@ -123,7 +125,9 @@ public final class SendEndpoint extends SendChannelEndpoint {
 
   @Override
   public void addDestination(ChannelUri uri, InetSocketAddress address, long registrationId) {
-    destinations.add(uri.get(CommonContext.ENDPOINT_PARAM_NAME), address, clock.nanoTime());
+    boolean isOptional = Channels.OPTIONAL.equals(uri.get(CommonContext.ALIAS_PARAM_NAME));
+    destinations.add(
+        uri.get(CommonContext.ENDPOINT_PARAM_NAME), address, isOptional, clock.nanoTime());
   }
 
   @Override
@@ -339,7 +343,12 @@ public final class SendEndpoint extends SendChannelEndpoint {
     }
     destinations.onStatusMessage(
         source, (message.flags() & Segments.ACCEPTED_FLAG) != 0, clock.nanoTime());
-    super.onStatusMessage(message, buffer, length, source, conductor);
+    boolean hasDeclined =
+        destinations.onDemand(
+            source, (message.flags() & DeclinedStreams.FLAG) != 0, clock.nanoTime());
+    if (!hasDeclined || (message.flags() & StatusMessageFlyweight.SEND_SETUP_FLAG) == 0) {
+      super.onStatusMessage(message, buffer, length, source, conductor);
+    }
   }
 
   private boolean isForDriver(ByteBuffer datagram, InetSocketAddress source) {

@@ -84,12 +84,14 @@ final class AeronClientStreams implements ClientStreams {
           topology.mode() == Topology.Mode.IPC
               ? "aeron:ipc"
               : "aeron:udp?endpoint=" + resolvedEndpoint(aeron, subscription);
-      ChannelSpec spec = channels.ingressPublication();
+      int shortTerms = DriverSettings.FOLLOWER_TERM_LENGTH;
       ingress =
           new Outbound(
-              users == SharedStreams.Users.SUBSCRIBER
-                  ? spec.withTerms(DriverSettings.FOLLOWER_TERM_LENGTH)
-                  : spec);
+              switch (users) {
+                case SUBSCRIBER -> channels.ingressPublication().withTerms(shortTerms);
+                case LINK -> channels.linkPublication().withTerms(shortTerms);
+                case SESSION, MANY -> channels.ingressPublication();
+              });
     } catch (RuntimeException e) {
       opener.closeAll();
       throw e;

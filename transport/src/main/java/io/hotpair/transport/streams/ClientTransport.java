@@ -63,7 +63,7 @@ public final class ClientTransport implements AutoCloseable {
     return new ClientTransport(own, handler, rejections, cluster, () -> {});
   }
 
-  /** Like {@link #launch}, for a subscriber. */
+  /** Like {@link #launch}, for the subscriber of a link. */
   public static ClientTransport launchFollower(
       Aeron aeron,
       Topology topology,
@@ -72,8 +72,7 @@ public final class ClientTransport implements AutoCloseable {
       FrameRejections rejections,
       ClusterId cluster) {
     SharedStreams own =
-        SharedStreams.open(
-            aeron, topology, responseHost, rejections, SharedStreams.Users.SUBSCRIBER);
+        SharedStreams.open(aeron, topology, responseHost, rejections, SharedStreams.Users.LINK);
     return new ClientTransport(own, handler, rejections, cluster, () -> {});
   }
 

@@ -8,6 +8,7 @@ import io.hotpair.transport.channel.Channels;
 import io.hotpair.transport.channel.StreamKind;
 import io.hotpair.transport.channel.Topology;
 import io.hotpair.transport.driver.MediaDriverLauncher;
+import io.hotpair.transport.frame.AddressedSink;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameRejections;
 import io.hotpair.transport.frame.FrameSink;
@@ -20,6 +21,8 @@ import io.hotpair.transport.message.IngressAdapter;
 import io.hotpair.transport.message.Recipients;
 import io.hotpair.transport.message.RecordAdapter;
 import io.hotpair.transport.message.RecordPublisher;
+import java.util.Map;
+import java.util.TreeMap;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
@@ -28,13 +31,14 @@ import org.agrona.concurrent.SystemNanoClock;
  * may be closed temporarily.
  *
  * <p>Each publisher and each poll method must be used by a single thread. They need not all use the
- * same thread.
+ * same thread, except for the two control publishers.
  */
 public final class NodeTransport implements NodeStreams, AutoCloseable {
   /** The maximum number of bytes per poll of the clients: about a thousand batched orders. */
   private static final int POLL_BYTES = 32 << 10;
 
   private final int nodeId;
+  private final int feedPort;
   private final int ingressPort;
   private final int[] peerPorts;
   private final int[] observerPorts;
@@ -80,6 +84,7 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
     outputs = new AnswerStreams(driver, cluster, nodeId);
     this.cluster = cluster;
     this.nodeId = nodeId;
+    feedPort = topology.feedPort(nodeId);
     ingressPort = topology.ingressPort(nodeId);
     peerPorts = topology.peerPorts(nodeId);
     observerPorts = topology.observerPorts(nodeId);
@@ -107,17 +112,29 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
               clients,
               ingressAdapter.reassembly(),
               opener.subscription(clients, ingressAdapter.reassembly()));
-      control = new ControlPublisher(publication(StreamKind.CONTROL));
-      acks = new ControlPublisher(publication(StreamKind.CONTROL));
+      FrameSink toAll = publication(StreamKind.CONTROL);
+      FrameSink optional = opener.publication(channels.optionalControlPublication(nodeId), cluster);
+      control = new ControlPublisher(toAll, topology.hasSites() ? optional : toAll);
+      acks = new ControlPublisher(optional);
       ExclusivePublication live =
           opener.publication(channels.publication(StreamKind.RECORDS, nodeId));
       TermToucher.start(driver, live);
       records = new RecordPublisher(new PublicationSink(live, cluster));
-      catchUps = new CatchUpPublisher(publication(StreamKind.CATCH_UP));
+      catchUps = openCatchUps();
     } catch (RuntimeException e) {
       opener.closeAll();
       throw e;
     }
+  }
+
+  private CatchUpPublisher openCatchUps() {
+    Map<Integer, FrameSink> sinks = new TreeMap<>();
+    channels
+        .catchUpPublications(nodeId)
+        .forEach((to, spec) -> sinks.put(to, opener.publication(spec, cluster)));
+    return sinks.isEmpty()
+        ? new CatchUpPublisher(publication(StreamKind.CATCH_UP))
+        : new CatchUpPublisher(new AddressedSink(sinks));
   }
 
   private FrameSink publication(StreamKind kind) {
@@ -130,10 +147,7 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
     return control;
   }
 
-  /**
-   * Returns a second control publisher, so that acks and heartbeats can be sent from different
-   * threads.
-   */
+  /** Returns a second control publisher, for acks. The inactive site declines its stream (X4). */
   @Override
   public ControlPublisher acks() {
     return acks;
@@ -204,6 +218,11 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
    */
   public int pollCatchUp(int limitEach) {
     return catchUpFeeds.controlledPoll(catchUpAdapter, limitEach);
+  }
+
+  /** Returns the port on which this node receives all other processes, in unicast mode. */
+  public int feedPort() {
+    return feedPort;
   }
 
   /** Returns the port on which this node receives client messages. */

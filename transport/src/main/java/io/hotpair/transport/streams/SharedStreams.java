@@ -55,6 +55,8 @@ public final class SharedStreams {
   public enum Users {
     /** One subscriber, whose streams need less memory. */
     SUBSCRIBER,
+    /** The subscriber of a link, which must reach the inactive site too. */
+    LINK,
     SESSION,
     /** Any number of sessions and subscribers, which get a wider window if memory is ample. */
     MANY

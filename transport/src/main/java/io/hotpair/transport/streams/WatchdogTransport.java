@@ -6,6 +6,7 @@ import io.hotpair.transport.channel.StreamKind;
 import io.hotpair.transport.channel.Topology;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameRejections;
+import io.hotpair.transport.frame.FrameSink;
 import io.hotpair.transport.message.ControlAdapter;
 import io.hotpair.transport.message.ControlHandler;
 import io.hotpair.transport.message.ControlPublisher;
@@ -39,9 +40,12 @@ public final class WatchdogTransport implements AutoCloseable {
     adapter = new ControlAdapter(handler, rejections, cluster);
     try {
       feeds = opener.subscriptions(channels.subscriptions(StreamKind.CONTROL, self));
-      control =
-          new ControlPublisher(
-              opener.publication(channels.publication(StreamKind.CONTROL, self), cluster));
+      FrameSink toAll = opener.publication(channels.publication(StreamKind.CONTROL, self), cluster);
+      FrameSink optional =
+          topology.hasSites()
+              ? opener.publication(channels.optionalControlPublication(self), cluster)
+              : toAll;
+      control = new ControlPublisher(toAll, optional);
     } catch (RuntimeException e) {
       opener.closeAll();
       throw e;

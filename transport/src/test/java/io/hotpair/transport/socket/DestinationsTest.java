@@ -56,6 +56,23 @@ class DestinationsTest implements Destinations.Sockets {
   }
 
   @Test
+  void shouldOnlyProbeAnOptionalDestinationWhileItDeclines() throws UnknownHostException {
+    add(1);
+    var optional = new InetSocketAddress(loopback(2), 2);
+    destinations.add("127.0.0.2:2", optional, true, 0);
+    assertFalse(destinations.onDemand(new InetSocketAddress(loopback(1), 1), true, nowNs));
+    assertTrue(destinations.onDemand(optional, true, nowNs));
+    assertEquals(List.of("127.0.0.1"), send());
+
+    nowNs += Destinations.PROBE_NS;
+    assertEquals(List.of("127.0.0.1", "127.0.0.2"), send());
+    assertEquals(List.of("127.0.0.1"), send());
+
+    assertFalse(destinations.onDemand(optional, false, nowNs));
+    assertEquals(List.of("127.0.0.1", "127.0.0.2"), send());
+  }
+
+  @Test
   void shouldBoundTheWarningsWhileAnInterfaceIsDown() throws UnknownHostException {
     for (int host = 1; host <= 100; host++) {
       add(host);
@@ -137,7 +154,7 @@ class DestinationsTest implements Destinations.Sockets {
 
   @Test
   void shouldSendAGroupNoBurstsWhileAnOlderReceiverReports() throws UnknownHostException {
-    destinations.add("239.1.1.1:9", new InetSocketAddress("239.1.1.1", 9), 0);
+    destinations.add("239.1.1.1:9", new InetSocketAddress("239.1.1.1", 9), false, 0);
     report(2, false);
     nowNs += IdleSignals.TIMEOUT_NS - 1;
     report(1, true);
@@ -150,7 +167,7 @@ class DestinationsTest implements Destinations.Sockets {
   @Test
   void shouldPadNothingForAnOlderReceiverWhileTheClockIsNegative() throws UnknownHostException {
     nowNs = Long.MIN_VALUE / 4;
-    destinations.add("127.0.0.1:1", new InetSocketAddress(loopback(1), 1), nowNs);
+    destinations.add("127.0.0.1:1", new InetSocketAddress(loopback(1), 1), false, nowNs);
     report(1, false);
 
     assertEquals(List.of("1: 64", "1: 96"), sendBurst());
@@ -204,7 +221,7 @@ class DestinationsTest implements Destinations.Sockets {
   }
 
   private void addNamed() throws UnknownHostException {
-    destinations.add("node-b.test:4000", new InetSocketAddress(loopback(1), 4000), nowNs);
+    destinations.add("node-b.test:4000", new InetSocketAddress(loopback(1), 4000), false, nowNs);
   }
 
   private List<String> sendAfter(long ns, int... replyingHosts) throws UnknownHostException {
@@ -218,7 +235,7 @@ class DestinationsTest implements Destinations.Sockets {
 
   private void add(int host) throws UnknownHostException {
     destinations.add(
-        "127.0.0." + host + ":" + host, new InetSocketAddress(loopback(host), host), 0);
+        "127.0.0." + host + ":" + host, new InetSocketAddress(loopback(host), host), false, 0);
   }
 
   private List<String> send() {

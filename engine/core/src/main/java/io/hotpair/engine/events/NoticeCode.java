@@ -239,7 +239,7 @@ public enum NoticeCode {
   HISTORY_DISCARDED(
       "This node had records that the primary does not have, after a forced promotion"
           + " or a power failure of all hosts, or it had other skips than the primary."
-          + " It has re-initialized itself from the primary.",
+          + " It has kept the shared history if it could, and fetches the rest from the primary.",
       "The operations in those records are LOST to the cluster, even if they were"
           + " acknowledged. The old files are in `given-up` in `hotpair.dir`.",
       "Find the first lost operation with `hotpair journal diff`, giving the old journal"

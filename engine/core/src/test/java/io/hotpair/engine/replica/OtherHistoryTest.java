@@ -2,7 +2,9 @@ package io.hotpair.engine.replica;
 
 import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.client.HotpairClient;
@@ -16,6 +18,7 @@ import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,9 +35,10 @@ class OtherHistoryTest {
 
   @TempDir private Path directory;
 
-  private static Settings often(Settings settings) {
+  private static Settings manySnapshots(Settings settings) {
     return settings
         .with(Setting.SNAPSHOT_OPERATIONS, COUNT / 3)
+        .with(Setting.SNAPSHOT_KEEP, 100)
         .with(Setting.SNAPSHOT_PRIMARY_FACTOR, 1)
         .with(Setting.SNAPSHOT_CPU_PERCENT, 100)
         .with(Setting.DIGEST_INTERVAL, 64);
@@ -47,8 +51,12 @@ class OtherHistoryTest {
         .anyMatch(name -> Long.parseLong(name.substring(1, name.indexOf('-'))) > sequence);
   }
 
-  private void offer(PairHarness pair) {
+  /**
+   * Sends a round of operations, and checks that they continue after the given number of rounds.
+   */
+  private static void offer(PairHarness pair, int earlierRounds) {
     TallyLoad load = new TallyLoad();
+    load.continueAfter((long) earlierRounds * COUNT);
     try (HotpairClient client = pair.connect(load)) {
       client.awaitOpen(10_000);
       load.offer(client, COUNT);
@@ -56,39 +64,106 @@ class OtherHistoryTest {
     }
   }
 
-  @Test
-  void shouldReinitializeAndKeepItsOldFiles() throws IOException {
-    try (PairHarness pair =
-        new PairHarness(directory, TallyService::new, OtherHistoryTest::often).startAll()) {
-      await("both nodes in their places", pair::isWhole);
-      pair.stop(FORCED);
-      final long shared = JournalReader.open(pair.journal(FORCED)).lastSequence();
-      await("node 1 carries on", () -> pair.primary() == LATE);
-      offer(pair);
-      await("a snapshot of node 1", () -> hasSnapshotBehind(pair.journal(LATE), shared));
-      pair.stop(LATE);
-      final long had = JournalReader.open(pair.journal(LATE)).lastSequence();
+  private static long lastOf(Path journal) {
+    return JournalReader.open(journal).lastSequence();
+  }
 
-      pair.start(FORCED);
-      pair.force(FORCED);
-      pair.start(LATE);
-      await("node 1 gives up what it had", () -> pair.failure(LATE) != null);
-      assertInstanceOf(DivergentHistoryException.class, pair.failure(LATE));
-      pair.stop(LATE);
-      pair.start(LATE);
-      await("node 1 is hot again", pair::isWhole);
-      // the first answer is 1 again, because the forced promotion lost the acknowledged operations
-      offer(pair);
+  private static Path copyOf(PairHarness pair) {
+    return pair.journal(LATE).resolve(SetAside.DIRECTORY_NAME).resolve("1");
+  }
+
+  /** Both nodes get a round. Returns the last shared record, and leaves the late node serving. */
+  private static long split(PairHarness pair) {
+    await("both nodes in their places", pair::isWhole);
+    offer(pair, 0);
+    pair.stop(FORCED);
+    await("node 1 carries on", () -> pair.primary() == LATE);
+    return lastOf(pair.journal(FORCED));
+  }
+
+  /** Promotes the stopped node, and lets the late one return. Returns that one's last record. */
+  private static long promoteAndReturn(PairHarness pair) {
+    pair.stop(LATE);
+    long had = lastOf(pair.journal(LATE));
+    pair.start(FORCED);
+    pair.force(FORCED);
+    pair.start(LATE);
+    await("node 1 gives up what it had", () -> pair.failure(LATE) != null);
+    assertInstanceOf(DivergentHistoryException.class, pair.failure(LATE));
+    pair.stop(LATE);
+    pair.start(LATE);
+    await("node 1 is hot again", pair::isWhole);
+    return had;
+  }
+
+  @Test
+  void shouldKeepWhatIsSharedAndPutTheRestBackOnDemand() throws IOException {
+    try (PairHarness pair =
+        new PairHarness(directory, TallyService::new, OtherHistoryTest::manySnapshots).startAll()) {
+      long shared = split(pair);
+      offer(pair, 1);
+      offer(pair, 2);
+      await("a snapshot of node 1", () -> hasSnapshotBehind(pair.journal(LATE), shared));
+
+      long had = promoteAndReturn(pair);
+
+      assertEquals(shared, pair.lastNumber(LATE, "historyTruncated", "keptTo"));
+      assertFalse(hasSnapshotBehind(pair.journal(LATE), shared + COUNT));
+      offer(pair, 1); // the forced promotion has lost two acknowledged rounds
       await(
           "both have applied the same",
           () -> pair.replica(FORCED).applied() == pair.replica(LATE).applied());
-      assertEquals(null, pair.failure(LATE));
-
-      Path kept = pair.journal(LATE).resolve(SetAside.DIRECTORY_NAME).resolve("1");
-      assertEquals(had, JournalReader.open(kept).lastSequence());
-      assertTrue(hasSnapshotBehind(kept, shared));
+      assertNull(pair.failure(LATE));
+      assertEquals(had, lastOf(copyOf(pair)));
+      assertTrue(hasSnapshotBehind(copyOf(pair), shared));
       String events = Files.readString(pair.journal(LATE).resolve("events.jsonl"));
-      assertTrue(events.contains("\"historyGivenUp\"") && events.contains(kept.toString()), events);
+      assertTrue(events.contains(copyOf(pair).toString()), events);
+
+      putBack(pair);
+      offer(pair, 3);
+    }
+  }
+
+  /** Follows "Put an abandoned history back" in recovery.md. */
+  private void putBack(PairHarness pair) throws IOException {
+    pair.stop(LATE);
+    await("node 0 serves alone", () -> pair.view().members().size() == 1);
+    pair.stop(FORCED);
+    Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
+    for (String name : List.of("segments", "snapshots", "outputs", "DIGESTS")) {
+      moveIfPresent(pair.journal(LATE), elsewhere, name);
+      moveIfPresent(copyOf(pair), pair.journal(LATE), name);
+    }
+    pair.start(LATE);
+    pair.force(LATE);
+    pair.start(FORCED);
+    await("node 0 gives up what it had", () -> pair.failure(FORCED) != null);
+    pair.stop(FORCED);
+    pair.start(FORCED);
+    await("node 0 is hot again", pair::isWhole);
+  }
+
+  private static void moveIfPresent(Path from, Path to, String name) throws IOException {
+    if (Files.exists(from.resolve(name))) {
+      Files.move(from.resolve(name), to.resolve(name));
+    }
+  }
+
+  @Test
+  void shouldStartEmptyIfNoSnapshotLeadsToTheLastSharedRecord() throws IOException {
+    try (PairHarness pair = PairHarness.ofPruningNodes(directory, same -> same).startAll()) {
+      long shared = split(pair);
+      for (int round = 1; pair.firstSequence(LATE) <= shared + 1; round++) {
+        assertTrue(round < 100, "node 1 never prunes");
+        offer(pair, round);
+      }
+
+      long had = promoteAndReturn(pair);
+
+      assertEquals(0, pair.lastNumber(LATE, "historyTruncated", "keptTo"));
+      assertEquals(had, lastOf(copyOf(pair)));
+      pair.stop(FORCED);
+      offer(pair, 1);
     }
   }
 }

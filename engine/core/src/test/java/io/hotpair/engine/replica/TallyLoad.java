@@ -14,6 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class TallyLoad implements AnswerListener {
   private final UnsafeBuffer one = new UnsafeBuffer(new byte[Long.BYTES]);
+  private long earlier;
   private long offered;
   private long answered;
   private String error;
@@ -22,6 +23,11 @@ final class TallyLoad implements AnswerListener {
 
   TallyLoad() {
     one.putLong(0, 1);
+  }
+
+  /** Expects the answers to continue after the given number of earlier clients' operations. */
+  void continueAfter(long operations) {
+    earlier = operations;
   }
 
   /** Offers operations. Waits for space, but not for the answers. */
@@ -56,7 +62,7 @@ final class TallyLoad implements AnswerListener {
     longestGapNs = Math.max(longestGapNs, nowNs - answeredAtNs);
     answeredAtNs = nowNs;
     long sum = buffer.getLong(offset);
-    if (sum != clientSequence && error == null) {
+    if (sum != earlier + clientSequence && error == null) {
       error = "operation " + clientSequence + " was answered with " + sum;
     }
   }

@@ -57,7 +57,10 @@ final class WatchdogHost {
   }
 
   private void launch(WatchdogSettings read) throws IOException {
-    read.timings().takeoverPatienceNs(TAKEOVER_TIMEOUT_NS).warmUpNs(0);
+    read.timings().warmUpNs(0);
+    if (settings.get(Setting.SITES).isBlank()) { // heartbeats between sites need the usual timeout
+      read.timings().takeoverPatienceNs(TAKEOVER_TIMEOUT_NS);
+    }
     EventLog events = log.open();
     process =
         RunningWatchdog.launch(read, events, new WatchdogErrors(events, error -> failure = error));

@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.adapter;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.wire.TimelineField;
 import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.model.WireVersions;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.PeerTable;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
@@ -35,8 +36,8 @@ public final class HeartbeatSender {
               NodeRole.OBSERVER, WireRole.OBSERVER));
 
   /**
-   * The interval of an observer or an inactive node. Nothing waits for it, and every node has to
-   * process its heartbeats.
+   * The interval of an observer, and the shortest one between the sites. Nothing waits for these
+   * heartbeats, and every node has to process them.
    */
   public static final long UNAWAITED_INTERVAL_NS = 20_000_000;
 
@@ -47,7 +48,10 @@ public final class HeartbeatSender {
   private final long intervalNs;
   private final MembershipKeeper keeper;
   private final HostClocks clocks;
+  private final long quietIntervalNs;
   private long nextNs;
+  private long sentToAllNs;
+  private long progressSentToAll;
   private long beats;
 
   public HeartbeatSender(
@@ -63,7 +67,9 @@ public final class HeartbeatSender {
     this.journal = journal;
     this.keeper = keeper;
     this.clocks = clocks;
+    quietIntervalNs = settings.registration().versionsNs();
     nextNs = clocks.monotonic().nanoTime();
+    sentToAllNs = nextNs - quietIntervalNs;
   }
 
   /** Sends a heartbeat if one is due. Returns whether it was sent. */
@@ -71,18 +77,43 @@ public final class HeartbeatSender {
     if (nowNs - nextNs < 0) {
       return false;
     }
-    nextNs =
-        nowNs
-            + (node.protocol().isInactive()
-                ? Math.max(intervalNs, UNAWAITED_INTERVAL_NS)
-                : intervalNs);
+    nextNs = nowNs + intervalNs;
+    boolean isForAll = !node.protocol().sites().exist() || takeTurnForAll(nowNs);
+    if (!isForAll && node.protocol().isInactive()) {
+      return false;
+    }
     // A digest of a replay that is still unconfirmed would look like a divergence (S9).
-    long digestSequence = node.isReplayUnconfirmed() ? 0 : node.digests().lastSequence();
-    return beat(publisher, nowNs, digestSequence);
+    encode(publisher, nowNs, node.isReplayUnconfirmed() ? 0 : node.digests().lastSequence());
+    return onSent(isForAll ? publisher.send() : publisher.sendOptional());
   }
 
-  /** Sends a heartbeat immediately, with the digest at the given sequence. */
+  /**
+   * Returns whether this heartbeat crosses between the sites. Only a few do, and fewer still while
+   * they report no progress (X4).
+   */
+  private boolean takeTurnForAll(long nowNs) {
+    ReplicaProtocol protocol = node.protocol();
+    long progress =
+        protocol.view().version() + journal.lastSequence() + protocol.committed() + node.applied();
+    boolean isQuiet =
+        progress == progressSentToAll
+            && node.keptRegister().kept().wireVersion() >= WireVersions.PULLING;
+    long pauseNs = isQuiet ? quietIntervalNs : Math.min(quietIntervalNs, UNAWAITED_INTERVAL_NS);
+    if (nowNs - sentToAllNs < pauseNs) {
+      return false;
+    }
+    sentToAllNs = nowNs;
+    progressSentToAll = progress;
+    return true;
+  }
+
+  /** Sends a heartbeat to all processes immediately, with the digest at the given sequence. */
   public boolean beat(ControlPublisher publisher, long nowNs, long digestSequence) {
+    encode(publisher, nowNs, digestSequence);
+    return onSent(publisher.send());
+  }
+
+  private void encode(ControlPublisher publisher, long nowNs, long digestSequence) {
     ReplicaProtocol protocol = node.protocol();
     EpochTable epochs = journal.epochs();
     long committed = protocol.committed();
@@ -126,7 +157,9 @@ public final class HeartbeatSender {
           .heardBeat(heard.beat(peerId));
     }
     clocks.measured().onSending(beats, nowNs);
-    boolean isSent = publisher.send();
+  }
+
+  private boolean onSent(boolean isSent) {
     if (isSent) {
       node.onHeartbeatSent();
     }

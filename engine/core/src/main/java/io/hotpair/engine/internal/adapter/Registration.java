@@ -6,6 +6,7 @@ import io.hotpair.engine.internal.wire.PromiseFrame;
 import io.hotpair.engine.internal.wire.RegistrationRequestFrame;
 import io.hotpair.engine.internal.wire.RegistrationResponseFrame;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
+import io.hotpair.engine.kernel.model.NodeDetails;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.model.Promise;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
@@ -36,6 +37,9 @@ import java.util.TreeMap;
  */
 public final class Registration {
   private static final String NOTICE = "letIn";
+
+  /** The first wire version that accepts a request with {@link NodeDetails}. */
+  private static final int READS_DETAILS = 9;
 
   private final RegistrationRequestFrame request;
   private final MembershipKeeper keeper;
@@ -143,7 +147,8 @@ public final class Registration {
       return 0;
     }
     isAsked = true;
-    nextNs = nowNs + (isRegistered() ? timings.reminderNs() : timings.retryNs());
+    long reminderNs = node.protocol().isInactive() ? timings.versionsNs() : timings.reminderNs();
+    nextNs = nowNs + (isRegistered() ? reminderNs : timings.retryNs());
     return send(publisher, now(rule.mustRegisterAgain() ? 0 : node.protocol().incarnation()));
   }
 
@@ -173,9 +178,10 @@ public final class Registration {
   }
 
   private int send(ControlPublisher publisher, RegistrationRequest self) {
-    new RegistrationRequestFrame(request.clusterName(), self)
-        .encode(publisher.beginJoin(), publisher.maxBodyLength());
-    return publisher.send() ? 1 : 0;
+    // A new node has no stored view, but sites exist only from that version on.
+    boolean isRead = self.details().hasSites() || kept.kept().wireVersion() >= READS_DETAILS;
+    RegistrationRequest sent = isRead ? self : self.with(NodeDetails.NONE);
+    return new RegistrationRequestFrame(request.clusterName(), sent).send(publisher) ? 1 : 0;
   }
 
   /**

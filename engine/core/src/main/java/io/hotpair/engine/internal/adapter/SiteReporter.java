@@ -58,7 +58,11 @@ final class SiteReporter {
         .lastSequence(lastSequence)
         .timestampNs(timestampNs)
         .roundTripNs(protocol.isInactive() ? offsets.roundTripNs(primaryId) : 0);
-    publisher.send();
+    if (protocol.isMember()) {
+      publisher.sendOptional();
+    } else {
+      publisher.send();
+    }
   }
 
   /** This opens a file, so it waits until no primary sends records. */

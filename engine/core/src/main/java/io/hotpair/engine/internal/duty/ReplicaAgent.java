@@ -58,6 +58,7 @@ public final class ReplicaAgent implements Agent {
   private final NodeMonitor monitor;
   private final FailureLatch failure;
   private boolean isReceivingClients = true;
+  private boolean isDeclining;
   private long nextCountNs;
   private long applied;
   private long reportedNs;
@@ -107,6 +108,7 @@ public final class ReplicaAgent implements Agent {
     long nowNs = System.nanoTime();
     work += node.onDuty(nowNs);
     updateClientReception(nowNs);
+    decline(node.protocol().isInactive());
     chooseWhatWakes(nowNs);
     int received = node.intake().poll(clients, TURN_LIMIT);
     work += received;
@@ -172,6 +174,15 @@ public final class ReplicaAgent implements Agent {
     }
   }
 
+  /** An inactive node pulls its records, and declines all that has the rate of the orders (X4). */
+  private void decline(boolean value) {
+    if (value != isDeclining) {
+      isDeclining = value;
+      driver.decline(transport.feedPort(), value);
+      driver.decline(transport.ingressPort(), value);
+    }
+  }
+
   /**
    * Chooses the network ports on which a datagram wakes this thread. Client messages wake the
    * primary, an observer or inactive node, and a standby that relays them to the primary. Any other
@@ -198,6 +209,7 @@ public final class ReplicaAgent implements Agent {
 
   @Override
   public void onClose() {
+    decline(false); // the driver may outlive this replica
     monitor.onClose();
     // An exception from the service can have the same causes, and says nothing about the disk.
     if (failure.mayHaveLostWrites() && node.replicated().failedAt() == 0) {

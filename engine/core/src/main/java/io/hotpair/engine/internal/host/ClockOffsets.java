@@ -15,8 +15,8 @@ public final class ClockOffsets {
   /** The result for a peer that has confirmed no heartbeat in the last period. */
   public static final long UNKNOWN = Long.MAX_VALUE;
 
-  /** A power of two. An older heartbeat would give a poor measurement. */
-  private static final int REMEMBERED_BEATS = 1024;
+  /** A power of two. An inactive node confirms a heartbeat up to a quarter of a second later. */
+  private static final int REMEMBERED_BEATS = 4096;
 
   private final long[] sentNs = new long[REMEMBERED_BEATS];
   private final long[] bestAheadNs = unknown();

@@ -98,6 +98,11 @@ public final class LocalStorage implements StoragePort {
   }
 
   @Override
+  public Path copyAside(List<String> besides) {
+    return SetAside.orderCopy(settings.directory, besides);
+  }
+
+  @Override
   public Optional<Path> setAsideIfPeerServes(List<String> besides) {
     return SetAside.orderIf(
         settings.directory,

@@ -5,6 +5,7 @@ import io.hotpair.engine.internal.adapter.MembershipKeeper;
 import io.hotpair.engine.internal.host.StorageIdentityReader;
 import io.hotpair.engine.internal.launch.ReplicaSettings;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
+import io.hotpair.engine.kernel.model.NodeDetails;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.StorageIdentity;
@@ -64,7 +65,8 @@ public final class NodeDirectory implements MembershipKeeper.Store {
         SpeaksFrame.OWN,
         journal.hasLostWrites() ? storage.withLostWrites() : storage,
         settings.isObserver,
-        Timeline.ROOT);
+        Timeline.ROOT,
+        NodeDetails.NONE);
   }
 
   /** Notes the inode of the lock file, which is new if something has deleted the file. */

@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.storage;
 import io.hotpair.engine.internal.snapshot.CacheMemory;
 import io.hotpair.engine.internal.snapshot.CatchUpFiles;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
+import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.journal.Journal;
@@ -45,6 +46,7 @@ public final class NodeStorage implements AutoCloseable {
     digests = new NodeDigests(plan, port, journal);
     NodeSnapshots opened = null;
     try {
+      new AbandonedHistory(plan, port).truncateIfDue(journal);
       opened = new NodeSnapshots(plan, port, journal, new OutputLogs(), health);
       snapshots = opened;
 
@@ -147,6 +149,11 @@ public final class NodeStorage implements AutoCloseable {
   /** Returns whether the journal has records beyond the snapshot from which the node starts. */
   public boolean hasRecordsToReplay() {
     return journal.lastSequence() > (base == null ? 0 : base.sequence());
+  }
+
+  /** Returns the last record of a history that this node has set aside, or the start (R6). */
+  public Position abandonedEnd() {
+    return new AbandonedHistory(plan, port).lastEnd();
   }
 
   public NodeSnapshots snapshots() {

@@ -48,6 +48,9 @@ public interface StoragePort {
    */
   Path setAside(Path directory, List<String> besides);
 
+  /** Like {@link #setAside} for the open journal, but the files will also stay where they are. */
+  Path copyAside(List<String> besides);
+
   /**
    * Like {@link #setAside} for the closed journal, but only if the cluster is found to serve
    * without this node. The search can take seconds.

@@ -87,10 +87,12 @@ public final class StorageRepair {
     if (error instanceof HeldOutputs.OverflowException) {
       return new RepairNeededException(error, false); // the next replay suffices, so no request
     }
-    try {
-      setAsideOtherHistory(error);
-    } catch (RuntimeException e) {
-      error.addSuppressed(e);
+    if (error instanceof DivergentHistoryException divergence) {
+      try {
+        new AbandonedHistory(plan, port).leave(divergence, DERIVED);
+      } catch (IOException | RuntimeException e) {
+        error.addSuppressed(e); // the next launch finds the divergence again
+      }
     }
     Throwable failure = isCorruption(error) ? new RepairNeededException(error, true) : error;
     if (failure instanceof RepairNeededException needed) {
@@ -104,37 +106,6 @@ public final class StorageRepair {
       }
     }
     return failure;
-  }
-
-  /**
-   * Handles a node whose history differs from the primary's. The node re-initializes itself at its
-   * next launch. Its old files are kept, because they may be the only record of acknowledged
-   * operations.
-   */
-  private void setAsideOtherHistory(Throwable error) {
-    if (error instanceof DivergentHistoryException other) {
-      Path kept = port.setAside(plan.directory(), DERIVED);
-      log.event(
-          "historyGivenUp",
-          "sharedTo",
-          other.sharedTo(),
-          "appliedTo",
-          other.appliedTo(),
-          "keptIn",
-          kept.toString());
-      log.notices()
-          .raise(
-              NoticeCode.HISTORY_DISCARDED,
-              "historyGivenUp",
-              "Operations may be LOST: this node had "
-                  + (other.isOfSkip()
-                      ? "other skips than the primary"
-                      : "records that the primary does not have")
-                  + ". It re-initializes itself from the primary, and keeps its old files in "
-                  + kept
-                  + ". To find the first lost operation, run 'hotpair journal diff' on that directory"
-                  + " and the primary's journal.");
-    }
   }
 
   private static boolean isCorruption(Throwable error) {

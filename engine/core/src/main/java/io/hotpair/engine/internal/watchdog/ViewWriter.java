@@ -64,6 +64,19 @@ public final class ViewWriter implements ViewSender {
 
   @Override
   public void tell(View view, int nodeId, long incarnation) {
+    encode(view, nodeId, incarnation);
+    send();
+  }
+
+  @Override
+  public void remind(View view, int nodeId, long incarnation) {
+    encode(view, nodeId, incarnation);
+    for (int i = 0; i < ATTEMPTS && !control.sendOptional(); i++) {
+      Thread.onSpinWait();
+    }
+  }
+
+  private void encode(View view, int nodeId, long incarnation) {
     update(view);
     Member node = told.get(nodeId);
     if (node == null || node.incarnation() != incarnation) {
@@ -72,7 +85,6 @@ public final class ViewWriter implements ViewSender {
     }
     ViewFrame.encode(
         control.beginView(), kept, node, edition, clock.nanoTime(), clocks.hostTimeNs());
-    send();
   }
 
   /** Notifies every node that was sent a view that this watchdog is shutting down. */

@@ -83,6 +83,7 @@ final class WatchdogAgent implements Agent, LivenessHandler {
   private boolean isReceiving;
   private boolean isListening;
   private boolean isBehind;
+  private boolean isDeclining;
   private volatile boolean isClosed;
 
   /**
@@ -267,12 +268,20 @@ final class WatchdogAgent implements Agent, LivenessHandler {
       viewChangedAtNs = nowNs;
     }
     readyUntilNs = nowNs + (protocol.isReady(nowNs - READY_NS) ? READY_NS : 0);
+    decline(protocol.isDistant());
     counters.update(protocol, register, nowNs);
     events.onTime(protocol.wireVersion(), nowNs);
     clockNotices.onDuty(nowNs);
     listenOnce();
     if (!register.isMirrored() && nowNs - viewChangedAtNs >= MIRROR_DELAY_NS) {
       register.mirror();
+    }
+  }
+
+  private void decline(boolean value) {
+    if (value != isDeclining) {
+      isDeclining = value;
+      driver.decline(topology.feedPort(Topology.WATCHDOG_ID), value);
     }
   }
 
@@ -328,6 +337,7 @@ final class WatchdogAgent implements Agent, LivenessHandler {
   @Override
   public void onClose() {
     isClosed = true;
+    decline(false); // the driver may outlive this watchdog
     operators.close();
     announceShutdown();
     CloseHelper.quietClose(lifelines);

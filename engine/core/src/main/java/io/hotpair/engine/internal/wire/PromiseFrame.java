@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.wire;
 
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
+import io.hotpair.engine.kernel.model.NodeDetails;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.model.ProcessRegistration;
 import io.hotpair.engine.kernel.model.Promise;
@@ -120,7 +121,8 @@ public final class PromiseFrame {
             WireVersions.UNKNOWN,
             null,
             false,
-            kept.timeline());
+            kept.timeline(),
+            NodeDetails.NONE);
     Member own = ownRegistration(request);
     StorageIdentity storage = kept.storage(own);
     if (storage == null) {

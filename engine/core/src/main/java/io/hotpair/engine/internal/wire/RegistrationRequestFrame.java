@@ -1,11 +1,13 @@
 package io.hotpair.engine.internal.wire;
 
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
+import io.hotpair.engine.kernel.model.NodeDetails;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.model.WireVersions;
+import io.hotpair.transport.message.ControlPublisher;
 import io.hotpair.transport.sbe.JoinDecoder;
 import io.hotpair.transport.sbe.JoinEncoder;
 
@@ -25,6 +27,13 @@ public record RegistrationRequestFrame(String clusterName, RegistrationRequest r
    */
   public boolean isFor(String name) {
     return Texts.cut(name, NAME_MAX_LENGTH).equals(Texts.cut(clusterName, NAME_MAX_LENGTH));
+  }
+
+  /** Sends the request, without the fields of wire version 10 if they would be empty. */
+  public boolean send(ControlPublisher publisher) {
+    boolean isShort = request.details().equals(NodeDetails.NONE);
+    encode(isShort ? publisher.beginShortJoin() : publisher.beginJoin(), publisher.maxBodyLength());
+    return publisher.send();
   }
 
   /** Encodes the request. The label is only for display, and is truncated if it does not fit. */
@@ -54,6 +63,12 @@ public record RegistrationRequestFrame(String clusterName, RegistrationRequest r
                 ((storage.isVolumeSingle() ? VOLUME_SINGLE : 0)
                     + (request.isObserver() ? OBSERVER : 0)));
     TimelineField.encode(request.timeline(), encoder, JoinEncoder::timeline);
+    // In a short frame, the texts overwrite these.
+    encoder
+        .firstSite(request.details().firstSite())
+        .secondSite(request.details().secondSite())
+        .abandonedEpoch(request.details().abandonedEnd().epoch())
+        .abandonedSequence(request.details().abandonedEnd().sequence());
     String name = Texts.cut(clusterName, NAME_MAX_LENGTH);
     int room = maxBodyLength - JoinEncoder.BLOCK_LENGTH - TEXTS * JoinEncoder.labelHeaderLength();
     for (String text :
@@ -103,7 +118,17 @@ public record RegistrationRequestFrame(String clusterName, RegistrationRequest r
             new WireVersions(decoder.oldestWire(), decoder.newestWire()),
             storage,
             (decoder.flags() & OBSERVER) != 0,
-            Timeline.read(decoder::timeline));
+            Timeline.read(decoder::timeline),
+            detailsOf(decoder));
     return new RegistrationRequestFrame(clusterName, request);
+  }
+
+  private static NodeDetails detailsOf(JoinDecoder decoder) {
+    return decoder.firstSite() == JoinDecoder.firstSiteNullValue()
+        ? NodeDetails.NONE
+        : new NodeDetails(
+            decoder.firstSite(),
+            decoder.secondSite(),
+            new Position(decoder.abandonedEpoch(), decoder.abandonedSequence()));
   }
 }

@@ -44,6 +44,7 @@ import io.hotpair.engine.internal.storage.StoredViewFile;
 import io.hotpair.engine.internal.storage.Upkeep;
 import io.hotpair.engine.internal.text.Build;
 import io.hotpair.engine.internal.threads.Activity;
+import io.hotpair.engine.kernel.model.NodeDetails;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.node.Node;
@@ -327,7 +328,9 @@ public final class ReplicaWiring {
             settings.heartbeatIntervalNs,
             plan.profile().registration());
     RegistrationRequest request =
-        directory.registrationRequest(settings, plan.profile().systemRoot());
+        directory
+            .registrationRequest(settings, plan.profile().systemRoot())
+            .with(NodeDetails.of(node.protocol().sites().configured(), files.abandonedEnd()));
     Registration registration =
         new Registration(own, request, node, journal, keeper, AdapterLog.of(log));
     HeartbeatSender heartbeats = new HeartbeatSender(own, node, journal, keeper, clocks);

@@ -27,4 +27,13 @@ public interface AdoptedView {
 
   /** Returns whether a replica is known to read batches on the catch-up stream. */
   boolean acceptsCatchUpBatches(Member replica);
+
+  /** Returns whether a replica is inactive, and gets no live stream besides its requests (X4). */
+  boolean isPulling(Member replica);
+
+  /** Returns whether this node is a member whose journal has reached the view's epoch. */
+  boolean isAlignedMember();
+
+  /** Returns the highest sequence that this node knows to be committed. */
+  long committed();
 }

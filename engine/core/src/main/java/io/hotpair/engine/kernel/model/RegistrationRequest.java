@@ -20,6 +20,7 @@ package io.hotpair.engine.kernel.model;
  * @param wire the wire versions that the process's build supports
  * @param isObserver whether the process is an observer
  * @param timeline the timeline of the view that is stored in the directory
+ * @param details what only a Join frame of wire version 10 carries
  */
 public record RegistrationRequest(
     int nodeId,
@@ -35,20 +36,21 @@ public record RegistrationRequest(
     WireVersions wire,
     StorageIdentity storage,
     boolean isObserver,
-    Timeline timeline) {
+    Timeline timeline,
+    NodeDetails details) {
   /** Returns a copy with the incarnation that the process was assigned. */
   public RegistrationRequest as(long given) {
-    return with(given, clusterId, registerId, storage, timeline);
+    return with(given, clusterId, registerId, storage, timeline, details);
   }
 
   /** Returns a copy with the given cluster id, register id and timeline. */
   public RegistrationRequest following(long ofCluster, long register, Timeline stored) {
-    return with(incarnation, ofCluster, register, storage, stored);
+    return with(incarnation, ofCluster, register, storage, stored, details);
   }
 
   /** Returns a copy with the given storage identity. */
   public RegistrationRequest at(StorageIdentity other) {
-    return with(incarnation, clusterId, registerId, other, timeline);
+    return with(incarnation, clusterId, registerId, other, timeline, details);
   }
 
   /** Returns a copy with the given end of the journal. */
@@ -67,11 +69,21 @@ public record RegistrationRequest(
         wire,
         storage,
         isObserver,
-        timeline);
+        timeline,
+        details);
+  }
+
+  public RegistrationRequest with(NodeDetails other) {
+    return with(incarnation, clusterId, registerId, storage, timeline, other);
   }
 
   private RegistrationRequest with(
-      long given, long ofCluster, long register, StorageIdentity other, Timeline stored) {
+      long given,
+      long ofCluster,
+      long register,
+      StorageIdentity other,
+      Timeline stored,
+      NodeDetails added) {
     return new RegistrationRequest(
         nodeId,
         processId,
@@ -86,6 +98,7 @@ public record RegistrationRequest(
         wire,
         other,
         isObserver,
-        stored);
+        stored,
+        added);
   }
 }

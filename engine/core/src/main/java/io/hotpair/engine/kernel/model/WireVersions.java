@@ -2,6 +2,9 @@ package io.hotpair.engine.kernel.model;
 
 /** The inclusive range of wire protocol versions that a build supports. */
 public record WireVersions(int oldest, int newest) {
+  /** The first version in which an inactive node pulls its records, and sends little (X4). */
+  public static final int PULLING = 10;
+
   /** The value used when a message does not include the versions. */
   public static final WireVersions UNKNOWN = new WireVersions(0, 0);
 

@@ -30,7 +30,7 @@ final class ForcedReporter {
   void onTick(RuleVersions rules, long nowNs) {
     if (isForced
         && RulesFeature.FSYNCS_OVERLAP.isIn(rules)
-        && (protocol.isMember() || protocol.role().reported() == NodeRole.CATCHING_UP)
+        && (protocol.isMember() || protocol.role() == NodeRole.CATCHING_UP)
         && Math.abs(nowNs - reportedNs) >= INTERVAL_NS) {
       reportedNs = nowNs;
       protocol.forced().awaitPrimary();

@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.node;
 import io.hotpair.engine.kernel.model.Invariants;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.node.catchup.CatchUp;
 import io.hotpair.engine.kernel.node.membership.FollowedTimeline;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
@@ -59,39 +60,38 @@ final class JournalAligner {
         // Nothing is missing, or it has been requested.
       }
       case PREFIX -> {
-        long lastEpoch = journal.epochs().lastEpoch();
-        long last = journal.epochs().lastSequence();
+        Position end = alignment.searchEnd();
         output.send(
             new PeerMessage.AlignRequest(
                 protocol.self(),
                 view.primaryId(),
                 view.epoch(),
-                lastEpoch,
-                last,
+                end.epoch(),
+                end.sequence(),
                 skips.nextIndex()));
       }
       case NO_MORE_RECORDS -> {
         long from = alignment.firstWanted();
         output.send(
             new PeerMessage.CatchUpRequest(
-                protocol.self(), view.primaryId(), view.epoch(), from, from - 1));
+                protocol.self(), protocol.catchUpSource(nowNs), view.epoch(), from, from - 1));
       }
       case SNAPSHOT -> catchUp.askForSnapshot(nowNs);
-      case RECORDS -> alignment.onAsked(requestRecords(view, alignment.firstWanted()));
+      case RECORDS -> alignment.onAsked(requestRecords(view, alignment.firstWanted(), nowNs));
     }
   }
 
   /**
    * Requests as many records as this node has room for, and returns the last sequence requested.
    */
-  private long requestRecords(View view, long from) {
+  private long requestRecords(View view, long from, long nowNs) {
     assert from > journal.lastSequence() : "only missing records are requested";
     long room = pipeline.roomForCatchUp();
     long to = from + room - 1;
     if (room > 0) {
       output.send(
           new PeerMessage.CatchUpRequest(
-              protocol.self(), view.primaryId(), view.epoch(), from, to));
+              protocol.self(), protocol.catchUpSource(nowNs), view.epoch(), from, to));
     }
     return to;
   }
@@ -114,7 +114,7 @@ final class JournalAligner {
    * Handles the primary's reply to an alignment request. Truncates this standby's journal after the
    * last record that both journals share.
    *
-   * @throws DivergentHistoryException if the later records must be set aside instead (R3).
+   * @throws DivergentHistoryException if the later records must be set aside instead (R3, R6).
    */
   void onReply(PeerMessage.AlignReply reply) {
     pipeline.journalAll();
@@ -122,15 +122,18 @@ final class JournalAligner {
       return;
     }
     long lastShared = protocol.onAlignReply(reply);
-    if (lastShared < journal.epochs().lastSequence()) {
-
-      if (protocol.isOutside()
-          && (lastShared < protocol.committed() || timeline.mayBeAcknowledged(lastShared))) {
-        throw new DivergentHistoryException(lastShared, journal.lastSequence());
-      }
-      assert lastShared >= 0 && reply.epoch() == protocol.view().epoch()
-          : "only this epoch's primary causes a truncation";
+    if (lastShared == journal.epochs().lastSequence()) {
+      return;
+    }
+    assert lastShared >= 0 && reply.epoch() == protocol.view().epoch()
+        : "only this epoch's primary causes a truncation";
+    boolean mustKeep =
+        protocol.isOutside()
+            && (lastShared < protocol.committed() || timeline.mayBeAcknowledged(lastShared));
+    if (!mustKeep) {
       pipeline.truncate(lastShared);
+    } else if (protocol.isPrefix()) { // otherwise the search goes on, so that one copy suffices
+      throw new DivergentHistoryException(lastShared, journal.epochs());
     }
   }
 

@@ -421,7 +421,7 @@ public final class Node implements AutoCloseable {
 
   /** Returns whether this node is catching up, or is helping another node to catch up. */
   public boolean isCatchingUp() {
-    return !sharedRole.isAnswering() || heldFrom() != Long.MAX_VALUE;
+    return !sharedRole.isAnswering() || catchUp.isServingJoiner();
   }
 
   /** Returns the handler for client messages. Use it only within {@link Intake#poll}. */

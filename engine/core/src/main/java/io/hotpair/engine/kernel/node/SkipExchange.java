@@ -85,7 +85,7 @@ final class SkipExchange {
     }
     if (reply.epoch() != protocol.view().epoch()
         || reply.fromId() != protocol.view().primaryId()
-        || reply.askedEpoch() != journal.epochs().lastEpoch()) {
+        || reply.askedEpoch() != protocol.alignment().searchEnd().epoch()) {
       return false;
     }
     if (epoch != reply.epoch()) {
@@ -108,7 +108,7 @@ final class SkipExchange {
       } else if (skip.sequence() > row.applied()) {
         return false; // a primary that lacks the skip may be about to stop at this record
       } else if (skip.sequence() <= applied()) {
-        throw DivergentHistoryException.ofSkip(skip.sequence(), applied());
+        throw DivergentHistoryException.ofSkip(skip.sequence(), applied(), journal.epochs());
       }
     }
     SkipTable next = primary.with(abandoned);

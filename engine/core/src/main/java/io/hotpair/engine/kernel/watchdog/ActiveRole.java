@@ -10,6 +10,7 @@ import io.hotpair.engine.kernel.model.RegistrationResponse;
 import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.watchdog.ports.Register;
+import io.hotpair.engine.kernel.watchdog.ports.ViewSender;
 import io.hotpair.engine.kernel.watchdog.ports.WatchdogPorts;
 import io.hotpair.engine.kernel.watchdog.registration.FormerMembers;
 import io.hotpair.engine.kernel.watchdog.registration.Observers;
@@ -113,20 +114,17 @@ final class ActiveRole implements Role {
     timeoutNs = timings.takeoverPatienceNs();
     precedence = new ProcessPrecedence(register);
     wire = new WireRule(register, roles.roster(), ports.events(), timings, nowNs);
-    registrar = new Registrar(register, nodes, precedence, wire, ports.events(), timings);
-    observers = new Observers(register, registrar, this::send, ports.events(), timings);
+    ViewSender sender = new ActiveSender(ports.sender(), machine);
+    registrar =
+        new Registrar(
+            register, nodes, precedence, wire, roles.roster().sites(), ports.events(), timings);
+    observers = new Observers(register, registrar, sender, ports.events(), timings);
     firstStart = new FirstStart(nodes);
     restartEpoch = new RestartEpoch(register);
     ColdStart coldStart = new ColdStart(nodes, new RestartCheck(register), registrar, restartEpoch);
     failover = new FailoverRule(nodes, coldStart, timings.endedPatienceNs());
     siteSwitch = new SiteSwitchRule(roles.roster(), nodes, failover, timeoutNs, nowNs);
-    publisher = new ViewPublisher(nodes, this::send, ports.events(), timings);
-  }
-
-  private void send(View sent, int nodeId, long incarnation) {
-    // Nodes would take a standby's view for the active watchdog's heartbeat.
-    Invariants.check(machine.state().isActive(), "a standby sends no views");
-    ports.sender().tell(sent, nodeId, incarnation);
+    publisher = new ViewPublisher(nodes, wire, sender, ports.events(), timings);
   }
 
   @Override
@@ -550,5 +548,20 @@ final class ActiveRole implements Role {
 
   FailoverRule failover() {
     return failover;
+  }
+
+  /** Nodes would take a standby's view for the active watchdog's heartbeat. */
+  private record ActiveSender(ViewSender sender, StateMachine machine) implements ViewSender {
+    @Override
+    public void tell(View view, int nodeId, long incarnation) {
+      Invariants.check(machine.state().isActive(), "a standby sends no views");
+      sender.tell(view, nodeId, incarnation);
+    }
+
+    @Override
+    public void remind(View view, int nodeId, long incarnation) {
+      Invariants.check(machine.state().isActive(), "a standby sends no views");
+      sender.remind(view, nodeId, incarnation);
+    }
   }
 }

@@ -28,7 +28,9 @@ import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Plans and executes operators' decisions, such as a forced promotion. Each decision is executed at
@@ -81,7 +83,18 @@ final class OperatorActions {
         timelines.current(),
         timelines.oldBuilds(),
         leftSite(chosen.nodeId()),
-        cluster.sites().timeOf(chosen.nodeId(), chosen.end()));
+        cluster.sites().timeOf(chosen.nodeId(), chosen.end()),
+        longerSetAside(chosen.end()));
+  }
+
+  private Map<Integer, Position> longerSetAside(Position end) {
+    Map<Integer, Position> ends = new TreeMap<>();
+    for (NodeWatch node : cluster.nodes().all()) {
+      if (node.abandonedEnd().sequence() > end.sequence()) {
+        ends.put(node.nodeId(), node.abandonedEnd());
+      }
+    }
+    return ends;
   }
 
   /** Returns the site that a promotion of this node would leave, or null (X2). */

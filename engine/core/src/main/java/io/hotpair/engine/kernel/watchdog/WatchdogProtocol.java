@@ -6,6 +6,7 @@ import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.Promise;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
+import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.watchdog.ports.Register;
 import io.hotpair.engine.kernel.watchdog.ports.SuccessorPreference;
 import io.hotpair.engine.kernel.watchdog.ports.ViewSender;
@@ -24,6 +25,7 @@ import io.hotpair.engine.kernel.watchdog.status.WatchdogState;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeReport;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeTable;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeWatch;
+import io.hotpair.engine.kernel.watchdog.suspicion.SiteWatch;
 import io.hotpair.engine.kernel.watchdog.suspicion.Suspicion;
 import io.hotpair.engine.kernel.watchdog.suspicion.WatchdogTimings;
 import io.hotpair.engine.kernel.watchdog.takeover.Timelines;
@@ -116,6 +118,7 @@ public final class WatchdogProtocol {
       return;
     }
     if (!request.isObserver() && nodes.find(request.nodeId()) != null) {
+      nodes.get(request.nodeId()).onClaim(request);
       suspicion.onClaim(nodes.get(request.nodeId()), nowNs);
       cluster.ballots().observe(request);
       timelines.onBuild(request.nodeId(), request.wire().newest());
@@ -199,6 +202,9 @@ public final class WatchdogProtocol {
    * WatchdogTimings#ownStallNs()}, after passing in all received messages.
    */
   public void onTick(long nowNs) {
+    if (isDistant()) {
+      nodes.paceAll();
+    }
     boolean hasNewSuspect = cluster.onTick(view(), roles.current().siteState(), nowNs);
     roles.current().onTick(hasNewSuspect, nowNs);
     lastSeen.onTick(view(), nowNs);
@@ -331,6 +337,19 @@ public final class WatchdogProtocol {
    */
   public Optional<Blocker> blocker() {
     return operator.blocker();
+  }
+
+  /**
+   * Returns whether this watchdog needs no fast heartbeats, because it is in the inactive site, and
+   * nothing suggests that it must take over (X4).
+   */
+  public boolean isDistant() {
+    SiteWatch watch = cluster.sites();
+    return state() == WatchdogState.STANDBY
+        && watch.sites().exist()
+        && view().version() > 0
+        && watch.state().phase() == SiteState.Phase.STEADY
+        && !watch.active().has(roles.roster().speakerId());
   }
 
   /** Whether this watchdog is in one of the standby states. */

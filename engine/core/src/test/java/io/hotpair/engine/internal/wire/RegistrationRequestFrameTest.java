@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
+import io.hotpair.engine.kernel.model.NodeDetails;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.RegistrationResponse;
@@ -83,7 +84,8 @@ class RegistrationRequestFrameTest {
             new WireVersions(12, 13),
             storage,
             true,
-            Timeline.ROOT));
+            Timeline.ROOT,
+            new NodeDetails(14, 15, new Position(16, 17))));
   }
 
   private RegistrationRequestFrame carry(RegistrationRequestFrame frame, int maxBodyLength) {

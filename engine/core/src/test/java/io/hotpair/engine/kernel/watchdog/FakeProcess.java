@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.watchdog;
 
 import io.hotpair.engine.kernel.model.Ballot;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
+import io.hotpair.engine.kernel.model.NodeDetails;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.model.Promise;
@@ -26,6 +27,7 @@ public final class FakeProcess {
   final FakeDirectory directory;
   ClusterConfiguration configuration = TERMS;
   WireVersions wire = FIRST_WIRE;
+  NodeDetails details = NodeDetails.NONE;
   public long incarnation;
   public View view = View.NONE;
   boolean isRunning = true;
@@ -62,7 +64,8 @@ public final class FakeProcess {
         wire,
         directory.storage(processId),
         isObserver,
-        directory.kept.timeline());
+        directory.kept.timeline(),
+        details);
   }
 
   void onWelcome(RegistrationResponse answer) {

@@ -165,7 +165,7 @@ public final class RestoreCommand extends Subcommand {
     printLine("restore id: " + result.restoreId());
     if (restoreId == null || restoreId.equals(RestoreContext.NEW_ID)) {
       printLine(
-          "Every node and watchdog of the new cluster needs a restored directory. If any remain:");
+          "Every node and watchdog of the new cluster, or of the site that starts it, needs a restored directory. If any remain:");
       String id = " --restore-id " + result.restoreId();
       String source = options.isOfSystem() ? "--system FILE" + componentOption() : "--config FILE";
       printLine("  hotpair restore " + source + nodeOptions(result) + id);

@@ -78,7 +78,10 @@ public enum Metric {
       "hotpair_node_lag_records",
       "Records that the node has appended but not applied."),
   NODE_MEMBERS(Type.GAUGE, "hotpair_node_members", "Nodes in the node's view."),
-  NODE_EXPECTED_MEMBERS(Type.GAUGE, "hotpair_node_expected_members", "Nodes in hotpair.nodes."),
+  NODE_EXPECTED_MEMBERS(
+      Type.GAUGE,
+      "hotpair_node_expected_members",
+      "Nodes in hotpair.nodes, without those of the inactive site."),
   NODE_WARM(
       Type.GAUGE, "hotpair_node_warm", "1 once the node's warm-up has finished, and 0 before."),
   NODE_STALLED(

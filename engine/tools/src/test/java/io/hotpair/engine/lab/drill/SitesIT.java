@@ -184,6 +184,36 @@ class SitesIT {
   }
 
   @Test
+  void shouldSendTheInactiveSiteLittleButTheJournal() throws IOException {
+    withBothSites(
+        () -> {
+          long startNs = System.nanoTime();
+          long inactive = datagramsTo("node-2");
+          long watchdog = datagramsTo(WEST_WATCHDOG);
+          for (int i = 0; i < 5_000; i++) {
+            submit();
+          }
+          long toInactive = datagramsTo("node-2") - inactive;
+          long toWatchdog = datagramsTo(WEST_WATCHDOG) - watchdog;
+
+          // Batches and slow heartbeats follow the clock. Each order would add three datagrams.
+          long limit = 700 * (System.nanoTime() - startNs) / 1_000_000_000;
+          assertTrue(toInactive < limit, toInactive + " datagrams reached an inactive node");
+          assertTrue(toWatchdog < limit, toWatchdog + " datagrams reached a standby watchdog");
+          String caughtUp = "west is 0 records";
+          pair.await(
+              caughtUp, () -> launch(Site.WATCHDOG, "status").run().out().contains(caughtUp));
+        });
+  }
+
+  /** Returns the number of packets that a host has received on its interface to the others. */
+  private long datagramsTo(String host) {
+    List<String> command = new ArrayList<>(testbed.lab().prefix(host));
+    command.addAll(List.of("awk", "/^ *hp/ { print $3 }", "/proc/net/dev"));
+    return Long.parseLong(Program.of(command).expect(0).strip());
+  }
+
+  @Test
   void shouldKeepTheOldHistoryAfterADeliberateReturn() throws IOException {
     withBothSites(
         () -> {
@@ -397,6 +427,9 @@ class SitesIT {
     EAST.forEach(pair.fleet()::start);
     trade("east follows", () -> succeeds(WEST_WATCHDOG, "switch --to east --dry-run"));
     assertTrue(Files.isDirectory(pair.directoryOf("node-0").resolve("given-up")));
+    assertTrue(
+        pair.observer().logs().last(event -> event.is("historyTruncated")).number("keptTo")
+            > beforeCut / 2);
   }
 
   private void connect(Settings settings) {

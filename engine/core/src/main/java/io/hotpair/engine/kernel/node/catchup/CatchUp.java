@@ -98,7 +98,7 @@ public final class CatchUp {
   public int poll(long nowNs) {
     int work = records.poll(nowNs) + snapshots.poll(nowNs);
     work += outputs == null ? 0 : outputs.poll(nowNs);
-    heldFrom = holds.poll(protocol.isSequencing(), nowNs);
+    heldFrom = holds.poll(protocol.isAlignedMember(), nowNs);
     return work;
   }
 
@@ -120,6 +120,11 @@ public final class CatchUp {
    */
   public long heldFrom() {
     return heldFrom;
+  }
+
+  /** Returns whether a replica is catching up, other than an inactive node that pulls records. */
+  public boolean isServingJoiner() {
+    return holds.isAnyJoining();
   }
 
   /**
@@ -155,8 +160,12 @@ public final class CatchUp {
       output.send(
           new PeerMessage.AlignReply(
               nodeId, request.from(), request.epoch(), 0, 0, 0, 0, first, SkipRow.ABSENT));
-    } else if (records.onRequest(request)) {
-      holds.onRecordsRequest(request.from().nodeId(), request.fromSequence(), request.toSequence());
+      return;
+    }
+    boolean isPulling = protocol.isPulling(request.from());
+    if (records.onRequest(request, isPulling)) {
+      holds.onRecordsRequest(
+          request.from().nodeId(), request.fromSequence(), request.toSequence(), isPulling);
     }
   }
 
@@ -174,7 +183,8 @@ public final class CatchUp {
     long from = Math.max(request.fromPosition(), first);
     long to = Math.max(from, request.toPosition());
     outputs.onRequest(
-        new PeerMessage.CatchUpRequest(request.from(), request.toId(), request.epoch(), from, to));
+        new PeerMessage.CatchUpRequest(request.from(), request.toId(), request.epoch(), from, to),
+        false);
   }
 
   /**

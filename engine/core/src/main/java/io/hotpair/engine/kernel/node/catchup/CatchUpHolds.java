@@ -16,6 +16,7 @@ final class CatchUpHolds {
   private final Hold[] holds = new Hold[NodeIds.MAX];
   private final Limit timeoutNs;
   private int active;
+  private boolean isAnyJoining;
 
   private static final class Hold {
     private long from;
@@ -23,6 +24,7 @@ final class CatchUpHolds {
     private long requestedTo;
     private long heardAtNs;
     private boolean isHeard;
+    private boolean isPulling;
   }
 
   CatchUpHolds(Limit timeoutNs) {
@@ -38,19 +40,21 @@ final class CatchUpHolds {
     hold.from = sequence + 1;
     hold.requestedFrom = sequence + 1;
     hold.requestedTo = sequence;
+    hold.isPulling = false;
   }
 
   /**
    * Updates which records are kept for a replica, after the replica has requested a range of
    * records.
    */
-  void onRecordsRequest(int nodeId, long from, long to) {
+  void onRecordsRequest(int nodeId, long from, long to, boolean isPulling) {
     boolean isFirst = holds[nodeId] == null;
     Hold hold = holdOf(nodeId);
     // Requests overlap in time: the previous range may not have arrived completely.
     hold.from = isFirst ? from : Math.min(from, hold.requestedFrom);
     hold.requestedFrom = from;
     hold.requestedTo = to;
+    hold.isPulling = isPulling;
   }
 
   private Hold holdOf(int nodeId) {
@@ -89,11 +93,12 @@ final class CatchUpHolds {
 
   /**
    * Stops protecting records for replicas that have been silent for too long. If this node is no
-   * longer the primary, stops protecting all records.
+   * longer an aligned member, stops protecting all records.
    *
    * @return the sequence of the first protected record, or {@link Long#MAX_VALUE} if there is none.
    */
-  long poll(boolean isPrimary, long nowNs) {
+  long poll(boolean isMember, long nowNs) {
+    isAnyJoining = false;
     long least = Long.MAX_VALUE;
     for (int nodeId = 0; active > 0 && nodeId < holds.length; nodeId++) {
       Hold hold = holds[nodeId];
@@ -104,12 +109,20 @@ final class CatchUpHolds {
         hold.isHeard = false;
         hold.heardAtNs = nowNs;
       }
-      if (isPrimary && !timeoutNs.isExceededBy(nowNs - hold.heardAtNs)) {
+      if (isMember && !timeoutNs.isExceededBy(nowNs - hold.heardAtNs)) {
         least = Math.min(least, hold.from);
+        isAnyJoining |= !hold.isPulling;
       } else {
         release(nodeId);
       }
     }
     return least;
+  }
+
+  /**
+   * Returns whether the last poll has found a hold that is not an inactive node's permanent one.
+   */
+  boolean isAnyJoining() {
+    return isAnyJoining;
   }
 }

@@ -22,8 +22,13 @@ import org.agrona.DirectBuffer;
  * Sends records from the primary's journal to the standbys that have requested them (P8 a).
  * Operations travel in batches, as on the live stream (J3). The time per duty cycle is limited, so
  * that the live stream is not delayed. Used on the sequencing thread.
+ *
+ * <p>An inactive node keeps a request open all the time. Any member serves it, with committed
+ * records only (X4).
  */
 final class CatchUpServer {
+  /** How long records collect for an inactive node that has caught up. No commit waits for it. */
+  private static final long COLLECT_NS = 10_000_000;
 
   private final Journal journal;
   private final AdoptedView protocol;
@@ -55,7 +60,10 @@ final class CatchUpServer {
     private final BatchWriter batch;
 
     private boolean acceptsBatches;
+    private boolean isPulling;
+    private boolean hasCaughtUp;
     private long incarnation;
+    private long epoch;
     private JournalCursor cursor;
     private long next;
     private long end;
@@ -100,16 +108,18 @@ final class CatchUpServer {
     this.isTurnOver = isTurnOver;
   }
 
-  /** Handles a request for records. Returns false if the request is not served. */
-  boolean onRequest(PeerMessage.CatchUpRequest request) {
+  /**
+   * Handles a request for records. Returns false if the request is not served.
+   *
+   * @param isPulling see {@link AdoptedView#isPulling}.
+   */
+  boolean onRequest(PeerMessage.CatchUpRequest request, boolean isPulling) {
     int followerId = request.from().nodeId();
     long fromSequence = request.fromSequence();
     boolean isServed =
         NodeIds.isValid(followerId)
-            && protocol.isSequencing()
-            && request.epoch() == protocol.view().epoch()
-            && fromSequence >= journal.firstSequence()
-            && fromSequence <= journal.lastSequence() + 1;
+            && mayServe(isPulling, request.epoch())
+            && fromSequence >= journal.firstSequence();
     if (!isServed) {
       return false;
     }
@@ -122,13 +132,24 @@ final class CatchUpServer {
         follower.cursor != null
             && follower.incarnation == request.from().incarnation()
             && fromSequence == follower.end + 1;
+    // An inactive node that has caught up extends its range before the records exist.
+    if (fromSequence > journal.lastSequence() + 1 && !(isPulling && isContinued)) {
+      return false;
+    }
     if (!isContinued && !begin(follower, fromSequence)) {
       return false;
     }
     follower.incarnation = request.from().incarnation();
+    follower.epoch = request.epoch();
+    follower.isPulling = isPulling;
     follower.end = request.toSequence();
     follower.acceptsBatches = protocol.acceptsCatchUpBatches(request.from());
     return true;
+  }
+
+  private boolean mayServe(boolean isPulling, long epoch) {
+    return epoch == protocol.view().epoch()
+        && (isPulling ? protocol.isAlignedMember() : protocol.isSequencing());
   }
 
   private boolean begin(Follower follower, long fromSequence) {
@@ -148,6 +169,7 @@ final class CatchUpServer {
     }
     follower.isRecordWaiting = false;
     follower.batch.clear();
+    follower.hasCaughtUp = false;
     follower.next = fromSequence;
     return true;
   }
@@ -183,20 +205,31 @@ final class CatchUpServer {
     int count = 0;
     for (Follower follower : followers) {
       if (follower != null && follower.cursor != null) {
-        count += protocol.isSequencing() ? serve(follower, nowNs) : close(follower);
+        count +=
+            mayServe(follower.isPulling, follower.epoch) ? serve(follower, nowNs) : close(follower);
       }
     }
     return count;
   }
 
   private int serve(Follower follower, long nowNs) {
+    if (follower.hasCaughtUp && nowNs - follower.servedAtNs < COLLECT_NS) {
+      return 0;
+    }
     int count = send(follower);
     if (count > 0) {
+      follower.hasCaughtUp = isAwaitingCommit(follower);
       follower.servedAtNs = nowNs;
+    } else if (isAwaitingCommit(follower)) {
+      follower.servedAtNs = nowNs - COLLECT_NS; // its request stays open on a quiet cluster
     } else if (idleNs.isExceededBy(nowNs - follower.servedAtNs)) {
       close(follower);
     }
     return count;
+  }
+
+  private boolean isAwaitingCommit(Follower follower) {
+    return follower.isPulling && follower.batch.isEmpty() && follower.next > protocol.committed();
   }
 
   private int send(Follower follower) {
@@ -238,14 +271,15 @@ final class CatchUpServer {
   }
 
   private boolean offer(Follower follower, DirectBuffer buffer, int offset, int length) {
-    assert protocol.isSequencing() : "only the primary serves a catch-up";
-    long epoch = protocol.view().epoch();
-    return output.catchUp(follower.nodeId, follower.incarnation, epoch, buffer, offset, length);
+    assert mayServe(follower.isPulling, follower.epoch) : "only a current request is served";
+    return output.catchUp(
+        follower.nodeId, follower.incarnation, follower.epoch, buffer, offset, length);
   }
 
   /** Moves the cursor to the next requested record. Returns false if there is none. */
   private boolean advance(Follower follower) {
-    if (!follower.isRecordWaiting && follower.cursor != null && follower.next <= follower.end) {
+    long end = follower.isPulling ? Math.min(follower.end, protocol.committed()) : follower.end;
+    if (!follower.isRecordWaiting && follower.cursor != null && follower.next <= end) {
       try {
         follower.isRecordWaiting = follower.cursor.next();
       } catch (JournalException e) {

@@ -18,6 +18,12 @@ final class CatchUpRequests {
    */
   private static final int SILENT_INTERVALS = 50;
 
+  /** The longest timeout of a distant node, as a multiple of the shortest. */
+  private static final int MAX_BACKOFF = 8;
+
+  /** The number of intervals after which a setback is forgotten: ten seconds by default. */
+  private static final int MEMORY_INTERVALS = 5_000;
+
   /** Returned by {@link #due} if no request is due. */
   static final long NOTHING = 0;
 
@@ -28,6 +34,13 @@ final class CatchUpRequests {
   private long receivedAtNs;
   private long requestedTo;
   private long requestedLength;
+  private boolean hasRepeated;
+  private int backoff = 1;
+  private long backoffSinceNs;
+  private int timeoutsInARow;
+  private long timedOutAt;
+  private boolean hasStandbyFailed;
+  private long standbyFailedNs;
 
   CatchUpRequests(long intervalNs) {
     this.intervalNs = intervalNs;
@@ -37,6 +50,7 @@ final class CatchUpRequests {
   void restart() {
     isDue = true;
     requestedTo = 0;
+    hasStandbyFailed = false;
   }
 
   /**
@@ -62,19 +76,33 @@ final class CatchUpRequests {
     hasReceived = true;
   }
 
+  /** Notes a duplicate. It shows that the last repeat was needless, so the timeout is too short. */
+  void onDuplicate() {
+    backoff = hasRepeated ? Math.min(MAX_BACKOFF, 2 * backoff) : backoff;
+    hasRepeated = false;
+  }
+
   /**
    * Returns the first sequence to request now, or {@link #NOTHING}.
    *
    * @param sequence the last record that this node has received.
+   * @param mayBeDistant whether to lengthen a timeout that is too short. A narrow link can stall
+   *     for longer than the timeout, and each needless repeat then fills it with duplicates (N5).
    */
-  long due(long sequence, long nowNs) {
+  long due(long sequence, boolean mayBeDistant, long nowNs) {
     if (hasReceived) {
       hasReceived = false;
       receivedAtNs = nowNs;
     }
     boolean isComplete = sequence >= requestedTo;
-    long timeoutNs = isComplete ? intervalNs : intervalNs * SILENT_INTERVALS;
+    long timeoutNs =
+        isComplete
+            ? intervalNs
+            : intervalNs * SILENT_INTERVALS * (mayBeDistant ? backoff(nowNs) : 1);
     if (isDue || nowNs - receivedAtNs >= timeoutNs) {
+      if (!isDue && !isComplete) {
+        onTimeout(sequence, nowNs);
+      }
       isDue = false;
       receivedAtNs = nowNs;
       return sequence + 1;
@@ -82,6 +110,34 @@ final class CatchUpRequests {
     // A range is only a few batches, so all of it may arrive between two calls.
     boolean isHalfComplete = requestedTo > 0 && requestedTo - sequence <= requestedLength / 2;
     return isHalfComplete ? Math.max(requestedTo, sequence) + 1 : NOTHING;
+  }
+
+  private int backoff(long nowNs) {
+    if (backoff > 1 && nowNs - backoffSinceNs >= intervalNs * MEMORY_INTERVALS) {
+      backoff /= 2;
+      backoffSinceNs = nowNs;
+    }
+    return backoff;
+  }
+
+  private void onTimeout(long sequence, long nowNs) {
+    hasRepeated = true;
+    backoffSinceNs = nowNs;
+    timeoutsInARow = sequence == timedOutAt ? timeoutsInARow + 1 : 1;
+    timedOutAt = sequence;
+    if (timeoutsInARow > 1) { // one request may simply be lost
+      timeoutsInARow = 0;
+      hasStandbyFailed = !avoidsStandby(nowNs);
+      standbyFailedNs = nowNs;
+    }
+  }
+
+  /**
+   * Returns whether an inactive node must ask the primary for a while, because the hot standby has
+   * sent nothing. That standby may be out of reach, or have pruned the records.
+   */
+  boolean avoidsStandby(long nowNs) {
+    return hasStandbyFailed && nowNs - standbyFailedNs < intervalNs * MEMORY_INTERVALS;
   }
 
   /** Notes the range that was requested. The range is empty if the ring had no room. */

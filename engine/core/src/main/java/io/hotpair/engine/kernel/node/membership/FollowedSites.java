@@ -35,6 +35,10 @@ public final class FollowedSites {
     stored = storedView;
   }
 
+  public Sites configured() {
+    return sites;
+  }
+
   public boolean exist() {
     return sites.exist();
   }

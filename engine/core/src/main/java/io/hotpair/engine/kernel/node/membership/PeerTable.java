@@ -17,9 +17,10 @@ public final class PeerTable {
   /** The first wire version whose nodes read batches on the catch-up stream. */
   private static final int BATCHED_CATCH_UP = 7;
 
-  /** For each node, the incarnation that has announced at least that version, or 0. */
-  private final long[] batching = new long[NodeIds.MAX];
+  /** For each node, the incarnation that has last announced its wire versions, and its newest. */
+  private final long[] speakers = new long[NodeIds.MAX];
 
+  private final int[] wires = new int[NodeIds.MAX];
   private final long[] incarnations = new long[NodeIds.MAX];
   private final long[] named = new long[NodeIds.MAX];
   private final long[] heardAtNs = new long[NodeIds.MAX];
@@ -266,10 +267,17 @@ public final class PeerTable {
 
   /** Records the newest wire version of a process, which may not have sent a heartbeat yet. */
   public void onWire(int nodeId, long incarnation, int newest) {
-    batching[nodeId] = newest >= BATCHED_CATCH_UP ? incarnation : 0;
+    speakers[nodeId] = incarnation;
+    wires[nodeId] = newest;
   }
 
   boolean acceptsCatchUpBatches(Member process) {
-    return batching[process.nodeId()] == process.incarnation();
+    return speaks(process, BATCHED_CATCH_UP);
+  }
+
+  /** Returns whether a process is known to support a wire version. */
+  boolean speaks(Member process, int version) {
+    return speakers[process.nodeId()] == process.incarnation()
+        && wires[process.nodeId()] >= version;
   }
 }

@@ -11,9 +11,6 @@ import org.jspecify.annotations.Nullable;
  * sequencing thread.
  */
 public final class RepairTrigger {
-  /** A node that has just stopped for its own repair must not count for long. */
-  private static final int FRESH_DIVISOR = 10;
-
   private final ReplicaProtocol protocol;
   private final Supplier<@Nullable RuntimeException> corruption;
   private final long maxSilenceNs;
@@ -63,7 +60,9 @@ public final class RepairTrigger {
     if (mates == 0 || hasCopy(mates, nowNs)) {
       return found;
     }
-    waitUntil(nowNs + primaryDelayNs);
+    if (heardSinceDue(mates, nowNs) == mates || nowNs - dueNs >= maxSilenceNs) {
+      waitUntil(dueNs + primaryDelayNs);
+    }
     return null;
   }
 
@@ -85,16 +84,28 @@ public final class RepairTrigger {
     return primaryDelayNs + primaryDelayNs * turn / (Long.bitCount(mates) + 1);
   }
 
-  /** Returns whether one of the site's other nodes has caught up with this node during its wait. */
+  /**
+   * Returns whether one of the site's other nodes has caught up with this node during its wait.
+   * Only a heartbeat from after the wait counts, because that node may have stopped for its own
+   * repair.
+   */
   private boolean hasCopy(long mates, long nowNs) {
-    for (long left = mates; left != 0 && coveredAt > 0; left &= left - 1) {
-      int nodeId = Long.numberOfTrailingZeros(left);
-      if (protocol.peers().silentNs(nodeId, nowNs) <= maxSilenceNs / FRESH_DIVISOR
-          && protocol.peers().isApplyingFrom(nodeId, coveredAt)) {
+    for (long left = heardSinceDue(mates, nowNs); left != 0 && coveredAt > 0; left &= left - 1) {
+      if (protocol.peers().isApplyingFrom(Long.numberOfTrailingZeros(left), coveredAt)) {
         return true;
       }
     }
     return false;
+  }
+
+  private long heardSinceDue(long nodes, long nowNs) {
+    long heard = 0;
+    for (long left = nodes; left != 0; left &= left - 1) {
+      if (protocol.peers().silentNs(Long.numberOfTrailingZeros(left), nowNs) <= nowNs - dueNs) {
+        heard |= Long.lowestOneBit(left);
+      }
+    }
+    return heard;
   }
 
   /**

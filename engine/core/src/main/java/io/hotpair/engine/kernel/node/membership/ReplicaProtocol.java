@@ -6,6 +6,7 @@ import io.hotpair.engine.kernel.model.Invariants;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.SkipRow;
+import io.hotpair.engine.kernel.model.WireVersions;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.record.EpochTable;
@@ -119,6 +120,7 @@ public final class ReplicaProtocol implements AdoptedView {
     isColdStart = role == NodeRole.PRIMARY && !wasMember;
     newcomers.onView(next);
     admission.onView(next);
+    alignment.onRole(role);
     if (needsAlignment) {
       announced = 0;
       isEpochStartDue = role == NodeRole.PRIMARY;
@@ -161,6 +163,7 @@ public final class ReplicaProtocol implements AdoptedView {
     holds.onAck(fromId, fromIncarnation, epoch, held);
     if (epoch == view.epoch() && view.names(fromId, fromIncarnation)) {
       announced = Math.max(announced, peerCommitted);
+      alignment.onAnnounced(announced);
       if (fromId == view.primaryId()) {
         alignment.onPrimaryHeld(held, nowNs);
       }
@@ -338,6 +341,7 @@ public final class ReplicaProtocol implements AdoptedView {
    * Returns the highest sequence that this node knows to be committed (P5). The value never
    * decreases.
    */
+  @Override
   public long committed() {
     return committed;
   }
@@ -484,5 +488,28 @@ public final class ReplicaProtocol implements AdoptedView {
   @Override
   public boolean acceptsCatchUpBatches(Member replica) {
     return peers.acceptsCatchUpBatches(replica);
+  }
+
+  @Override
+  public boolean isPulling(Member replica) {
+    return sites().isInactive(replica.nodeId()) && peers.speaks(replica, WireVersions.PULLING);
+  }
+
+  @Override
+  public boolean isAlignedMember() {
+    return isMember() && isAligned();
+  }
+
+  /** Returns the node to ask for records. An inactive node spares the primary if it can (X4). */
+  public int catchUpSource(long nowNs) {
+    if (isInactive() && !alignment.avoidsStandby(nowNs)) {
+      for (int i = 0; i < view.members().size(); i++) {
+        Member member = view.members().get(i);
+        if (member.nodeId() != view.primaryId() && peers.speaks(member, WireVersions.PULLING)) {
+          return member.nodeId();
+        }
+      }
+    }
+    return view.primaryId();
   }
 }

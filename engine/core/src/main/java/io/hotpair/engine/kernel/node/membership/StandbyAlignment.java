@@ -1,6 +1,8 @@
 package io.hotpair.engine.kernel.node.membership;
 
+import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.journal.record.EpochTable;
 
 /**
@@ -43,10 +45,16 @@ public final class StandbyAlignment {
   private final ProtocolSettings settings;
   private final CatchUpRequests catchUp;
   private boolean isPrefix;
+
+  /** The primary is known to lack the records after this one, which this journal may still have. */
+  private long mayShareTo = Long.MAX_VALUE;
+
   private long primaryFirst = 1;
   private boolean isBehind;
   private boolean isNear;
+  private NodeRole role = NodeRole.RECOVERING;
   private long heldByPrimary;
+  private long announced;
   private long nextRequestNs;
   private boolean isAlignRequestDue;
   private long stalledAt = -1;
@@ -63,10 +71,25 @@ public final class StandbyAlignment {
   /** Restarts alignment for a new primary. */
   void reset() {
     isPrefix = false;
+    mayShareTo = Long.MAX_VALUE;
     heldByPrimary = 0;
+    announced = 0;
     primaryFirst = 1;
     isAlignRequestDue = true;
     startCatchUp();
+  }
+
+  /** Handles a new view. For an inactive node, or one that was, it may change who must be asked. */
+  void onRole(NodeRole next) {
+    if (role == NodeRole.INACTIVE || next == NodeRole.INACTIVE) {
+      startCatchUp();
+    }
+    role = next;
+  }
+
+  /** See {@link CatchUpRequests#avoidsStandby}. */
+  boolean avoidsStandby(long nowNs) {
+    return catchUp.avoidsStandby(nowNs);
   }
 
   /** Returns whether this journal is known to be a prefix of the primary's. */
@@ -99,6 +122,9 @@ public final class StandbyAlignment {
     if (sequence <= tail.sequence() + 1) {
       catchUp.onReceived();
     }
+    if (sequence <= tail.sequence()) {
+      catchUp.onDuplicate();
+    }
     return isPrefix && judge(epoch, sequence, previousEpoch) == LogTail.Verdict.NEXT;
   }
 
@@ -107,6 +133,7 @@ public final class StandbyAlignment {
     LogTail.Verdict verdict = tail.judge(epoch, sequence, previousEpoch);
     if (verdict == LogTail.Verdict.UNALIGNED && isPrefix) {
       isPrefix = false;
+      mayShareTo = Long.MAX_VALUE;
       isAlignRequestDue = true;
     }
     return verdict;
@@ -121,7 +148,7 @@ public final class StandbyAlignment {
     long lag = held - tail.sequence();
     isNear = isPrefix && lag <= (isNear ? FAR : NEAR) * settings.admitLag();
     if (held <= tail.sequence()) {
-      isBehind = false;
+      isBehind &= role == NodeRole.INACTIVE; // it keeps a request open, in place of the live stream
       stalledAt = -1;
     } else if (stalledAt != tail.sequence()) {
       stalledAt = tail.sequence();
@@ -129,6 +156,11 @@ public final class StandbyAlignment {
     } else if (nowNs - stalledSinceNs > settings.requestIntervalNs()) {
       isBehind = true;
     }
+  }
+
+  /** Handles the members' commit position. An inactive node may hear only the hot standby. */
+  void onAnnounced(long committed) {
+    announced = committed;
   }
 
   /** Returns the primary's last reported append position, or 0 if there was no report yet. */
@@ -147,14 +179,19 @@ public final class StandbyAlignment {
     catchUp.restart();
   }
 
+  /** Returns the last record that the primary may have too. An alignment request names it. */
+  public Position searchEnd() {
+    long sequence = Math.min(mayShareTo, epochs.lastSequence());
+    return new Position(epochs.epochOf(sequence), sequence);
+  }
+
   /**
    * Handles the current primary's reply to an alignment request. Returns the last record that both
-   * journals may share. The caller must truncate the journal after that record.
+   * journals may share. The caller must remove the later records before it takes any new one.
    */
   long onReply(PeerMessage.AlignReply reply) {
     primaryFirst = reply.firstSequence();
-    boolean isCurrent =
-        reply.askedEpoch() == epochs.lastEpoch() && reply.askedSequence() == epochs.lastSequence();
+    boolean isCurrent = searchEnd().equals(new Position(reply.askedEpoch(), reply.askedSequence()));
     if (isPrefix || !isCurrent) {
       return epochs.lastSequence();
     }
@@ -165,6 +202,7 @@ public final class StandbyAlignment {
     assert end <= epochs.lastSequence() : "the shared prefix lies within this journal";
     assert ownEpoch <= reply.prefixEpoch() : "each round of an alignment goes back";
     isPrefix = isShared;
+    mayShareTo = end;
     isAlignRequestDue = !isShared;
     startCatchUp();
     return end;
@@ -182,7 +220,13 @@ public final class StandbyAlignment {
       firstWanted = tail.sequence() + 1;
       return Wanted.NO_MORE_RECORDS;
     }
-    firstWanted = isBehind ? catchUp.due(tail.sequence(), nowNs) : CatchUpRequests.NOTHING;
+    if (role == NodeRole.INACTIVE && Math.max(heldByPrimary, announced) <= tail.sequence()) {
+      catchUp.onReceived(); // an open request is not overdue while there is nothing to send
+    }
+    firstWanted =
+        isBehind
+            ? catchUp.due(tail.sequence(), role.isBystander(), nowNs)
+            : CatchUpRequests.NOTHING;
     return firstWanted == CatchUpRequests.NOTHING ? Wanted.NOTHING : Wanted.RECORDS;
   }
 

@@ -42,7 +42,7 @@ public final class DigestComparison {
   public long onDigest(int fromId, long lastEpoch, long sequence, long digest) {
     if (!protocol.sharesHistoryWith(lastEpoch)) {
       // One side may have applied records that the cluster has lost. That is no fault of the
-      // service, and the alignment re-initializes that side (P6).
+      // service, and the alignment takes those records from that side (P6).
       return 0;
     }
     long differsAt = compareAhead();

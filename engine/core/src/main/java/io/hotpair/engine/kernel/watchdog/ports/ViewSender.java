@@ -17,6 +17,11 @@ public interface ViewSender {
    */
   void tell(View view, int nodeId, long incarnation);
 
+  /** Like {@link #tell}, for a member that has the view. The inactive site may go without it. */
+  default void remind(View view, int nodeId, long incarnation) {
+    tell(view, nodeId, incarnation);
+  }
+
   /** Flushes the views that were passed to {@link #tell} to the network at once. */
   default void flush() {}
 

@@ -130,7 +130,7 @@ public final class Observers {
       boolean isHeard = nowNs - observer.heardAtNs < timings.startPatienceNs();
       if (isHeard && nowNs - observer.sentAtNs >= timings.keepAliveIntervalNs()) {
         observer.sentAtNs = nowNs;
-        sender.tell(view, observer.request.nodeId(), observer.incarnation);
+        sender.remind(view, observer.request.nodeId(), observer.incarnation);
       }
     }
   }

@@ -6,6 +6,7 @@ import io.hotpair.engine.kernel.model.ClusterMetadata;
 import io.hotpair.engine.kernel.model.ProcessRegistration;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.RegistrationResponse;
+import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.model.WireVersion5;
@@ -43,6 +44,7 @@ public final class Registrar {
   private final NodeTable nodes;
   private final ProcessPrecedence precedence;
   private final WireRule wire;
+  private final Sites sites;
   private final WatchdogEvents events;
   private final WatchdogTimings timings;
   private final ConfigurationRule configurationRule;
@@ -60,12 +62,14 @@ public final class Registrar {
       NodeTable nodes,
       ProcessPrecedence precedence,
       WireRule wire,
+      Sites sites,
       WatchdogEvents events,
       WatchdogTimings timings) {
     this.register = register;
     this.nodes = nodes;
     this.precedence = precedence;
     this.wire = wire;
+    this.sites = sites;
     this.events = events;
     this.timings = timings;
     configurationRule = new ConfigurationRule(register, nodes);
@@ -286,7 +290,8 @@ public final class Registrar {
 
   /**
    * Returns why a process is incompatible with this cluster, or null if it is compatible. The
-   * checks cover the cluster id, the register id, the wire version and the cluster configuration.
+   * checks cover the cluster id, the register id, the wire version, the sites and the cluster
+   * configuration.
    */
   String mismatch(RegistrationRequest request, View view, long nowNs) {
     if (request.clusterId() != 0 && request.clusterId() != register.clusterId()) {
@@ -305,6 +310,10 @@ public final class Registrar {
     String objection = wire.objection(request, nowNs);
     if (objection != null) {
       return objection;
+    }
+    long misplaced = request.details().misplacedNodes(sites);
+    if (misplaced != 0) {
+      return RejectionTexts.otherSite(request, Long.numberOfTrailingZeros(misplaced), sites);
     }
     return configurationRule.objection(
         request, view, rejected.values().stream().map(Rejected::request).toList());

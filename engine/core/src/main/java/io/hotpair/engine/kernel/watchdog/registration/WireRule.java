@@ -199,7 +199,7 @@ public final class WireRule {
     return supported[speaker].newest != 0 && nowNs - supported[speaker].atNs < freshNs;
   }
 
-  private int version() {
+  public int version() {
     return register.metadata().wireVersion();
   }
 }

@@ -48,6 +48,13 @@ public final class OperatorTexts {
         .sorted(Comparator.comparingInt(PromotionPlan.Journal::nodeId))
         .forEach(journal -> lines.add("  " + describe(journal)));
     lines.add(loss(plan));
+    plan.setAside()
+        .forEach(
+            (nodeId, end) ->
+                lines.add(
+                    BlockerTexts.format(
+                        "Node %d has set a longer history aside, which ends at %s. To continue that one instead, first put it back from 'given-up' (see 'Put an abandoned history back' in docs/recovery.md).",
+                        nodeId, at(end))));
     if (!plan.oldBuilds().isEmpty()) {
       lines.add(
           "These processes run an older build, and can take part again only after an upgrade: "

@@ -5,6 +5,7 @@ import io.hotpair.engine.kernel.model.Site;
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.model.Timeline;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Describes what a forced promotion would do, for an operator to confirm (P9).
@@ -17,6 +18,8 @@ import java.util.List;
  * @param oldBuilds the ids of the processes whose builds know no timelines.
  * @param otherSite the site that will be inactive, or null in a cluster without sites.
  * @param lastTime the time of the chosen journal's last record. It is empty if unknown.
+ * @param setAside by node id, the end of each abandoned history that is longer than the chosen
+ *     journal.
  */
 public record PromotionPlan(
     Reason reason,
@@ -26,7 +29,8 @@ public record PromotionPlan(
     Timeline timeline,
     List<Integer> oldBuilds,
     Site otherSite,
-    String lastTime) {
+    String lastTime,
+    Map<Integer, Position> setAside) {
   /**
    * What the watchdog knows about a node's journal.
    *

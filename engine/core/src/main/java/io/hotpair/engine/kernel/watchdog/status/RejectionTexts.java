@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.watchdog.status;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.ProcessIds;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
+import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.model.WireVersions;
@@ -131,5 +132,12 @@ public final class RejectionTexts {
 
   public static String observerBeforeNodes(RegistrationRequest request) {
     return "Observer " + request.nodeId() + " has no cluster to follow yet. Start the nodes.";
+  }
+
+  public static String otherSite(RegistrationRequest request, int misplacedId, Sites sites) {
+    return BlockerTexts.format(
+        "hotpair.sites of node %d (%s) moves node %d out of the site %s, where the watchdog's settings have it."
+            + " Use the same hotpair.sites everywhere. To move a node, restart the watchdogs with the new value first",
+        request.nodeId(), request.storage().label(), misplacedId, sites.of(misplacedId).name());
   }
 }

@@ -74,6 +74,7 @@ final class BadLinks {
   private static boolean isJudged(NodeWatch node, View view) {
     NodeReport report = node.report();
     return !node.isSuspected()
+        && !node.isPaced()
         && view.names(node.nodeId(), report.incarnation())
         && report.epoch() == view.epoch()
         && !WireVersion5.omitsReceivedBytes(report.receivedBytes());

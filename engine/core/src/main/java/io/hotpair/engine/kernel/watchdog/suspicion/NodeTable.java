@@ -46,7 +46,7 @@ public final class NodeTable {
   }
 
   /** Marks the nodes of the inactive site (X1). */
-  public void markInactive(Sites sites, View view, SiteState state, long nowNs) {
+  public void markInactive(Sites sites, View view, SiteState state) {
     long inactive = sites.inactiveNodes(view, state);
     for (NodeWatch node : nodes) {
       // A standby watchdog learns of a switch's end only after the dropped nodes have slowed down.
@@ -55,7 +55,14 @@ public final class NodeTable {
               && view.version() > 0
               && node.report().version() > view.version()
               && node.report().role() == NodeRole.CATCHING_UP;
-      node.inactive((inactive >>> node.nodeId() & 1) != 0 || mayHaveLeft, nowNs);
+      node.inactive((inactive >>> node.nodeId() & 1) != 0 || mayHaveLeft);
+    }
+  }
+
+  /** Notes that this watchdog declines the nodes' fast heartbeats (X4). */
+  public void paceAll() {
+    for (NodeWatch node : nodes) {
+      node.pace();
     }
   }
 

@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.watchdog.suspicion;
 
 import io.hotpair.engine.kernel.model.Position;
+import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.protocol.Member;
 
@@ -48,11 +49,13 @@ public final class NodeWatch {
   private boolean isDisagreedOn;
   private boolean isSuspicionOrdinary;
   private boolean isInactive;
+  private boolean isPaced;
 
   /** The highest commit position of the node's earlier incarnations, and its timeline. */
   private Position earlierCommitted = Position.START;
 
   private Timeline earlierTimeline = Timeline.ROOT;
+  private Position abandonedEnd = Position.START;
 
   public NodeWatch(int nodeId, WatchdogTimings timings, long nowNs) {
     this.nodeId = nodeId;
@@ -86,6 +89,17 @@ public final class NodeWatch {
     return isNextBeat ? next.timestampNs() - report.timestampNs() : 0;
   }
 
+  /**
+   * Returns for how long before this heartbeat no other one was to be expected. A watchdog that
+   * declines the frequent heartbeats misses numbers without being cut off (X4).
+   */
+  long expectedGapNs(NodeReport next) {
+    if (!isPaced || next.incarnation() != report.incarnation()) {
+      return sentNothingNs(next);
+    }
+    return Math.min(next.timestampNs() - report.timestampNs(), timings.takeoverPatienceNs() / 2);
+  }
+
   /** Records a heartbeat from a new incarnation. */
   public void onNewIncarnation(NodeReport next, long nowNs, long audibleNs) {
     earlierCommitted = highestCommitted(report.timeline());
@@ -104,15 +118,19 @@ public final class NodeWatch {
    * @return true if the node was suspected, so the suspicion was false
    */
   boolean onBeat(NodeReport next, boolean isSettled, long nowNs, long audibleNs) {
-
     maxGapNs = Math.max(maxGapNs, nowNs - heardAtNs);
     boolean wasSuspected = isSuspected();
     if (wasSuspected) {
       isEndDoubted |= hasEnded();
       endedIncarnation = 0;
     }
-    if (isInactive) {
-      onSign(next, nowNs, audibleNs); // its slow heartbeats teach nothing
+    if (isPaced) {
+      long intervalNs = sentNothingNs(next);
+      if (!isInactive && intervalNs > 0 && intervalNs <= timings.patienceFloorNs()) {
+        isPaced = false;
+        estimator.restart(nowNs);
+      }
+      onSign(next, nowNs, audibleNs); // slow heartbeats teach nothing
       return wasSuspected;
     }
     long gapNs = audibleNs - heardAtAudibleNs;
@@ -207,8 +225,11 @@ public final class NodeWatch {
   }
 
   public long patienceNs(long nowNs) {
-    if (!isHeard() || isInactive) {
+    if (!isHeard()) {
       return timings.startPatienceNs();
+    }
+    if (isPaced) {
+      return Math.max(timings.startPatienceNs(), timings.takeoverPatienceNs());
     }
     long learnedNs =
         Math.max(penalty.applyTo(estimator.patienceNs(), nowNs), recurring.timeoutNs());
@@ -231,11 +252,21 @@ public final class NodeWatch {
     return isInactive;
   }
 
-  void inactive(boolean value, long nowNs) {
-    if (isInactive && !value) {
-      estimator.restart(nowNs);
-    }
+  void inactive(boolean value) {
     isInactive = value;
+    isPaced |= value;
+  }
+
+  /**
+   * Returns whether only a few of the node's heartbeats may arrive, because the node or this
+   * watchdog is in the inactive site, or was until just now. Only fast heartbeats end that (X4).
+   */
+  boolean isPaced() {
+    return isPaced;
+  }
+
+  void pace() {
+    isPaced = true;
   }
 
   public int nodeId() {
@@ -254,6 +285,15 @@ public final class NodeWatch {
     Position earlier = earlierTimeline.is(timeline) ? earlierCommitted : Position.START;
     Position current = report.timeline().is(timeline) ? report.committedTo() : Position.START;
     return earlier.compareTo(current) > 0 ? earlier : current;
+  }
+
+  /** Returns the last record of a history that the node has set aside, or the start (R6). */
+  public Position abandonedEnd() {
+    return abandonedEnd;
+  }
+
+  public void onClaim(RegistrationRequest request) {
+    abandonedEnd = request.details().abandonedEnd();
   }
 
   public boolean isHeard() {

@@ -59,7 +59,7 @@ public final class SiteWatch {
     if (!sites.exist()) {
       return;
     }
-    nodes.markInactive(sites, view, state, nowNs);
+    nodes.markInactive(sites, view, state);
     NodeWatch primary = nodes.find(view.primaryId());
     for (int i = 0; primary != null && i < nodes.all().length; i++) {
       NodeReport report = nodes.all()[i].report();

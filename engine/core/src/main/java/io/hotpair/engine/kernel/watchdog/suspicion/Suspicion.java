@@ -36,7 +36,7 @@ public final class Suspicion {
       return false;
     }
     if (provesHearing(node, nowNs)) {
-      clock.onHeard(node.sentNothingNs(report), nowNs);
+      clock.onHeard(node.expectedGapNs(report), nowNs);
       if (isAllSilentTold) {
         isAllSilentTold = false;
         events.heardAgain(nowNs);
@@ -106,7 +106,7 @@ public final class Suspicion {
     }
     boolean isSettling =
         admittedAtNs != NodeWatch.NEVER && nowNs - admittedAtNs <= timings.settlingNs();
-    return isSettling && !node.isInactive() ? timings.patienceCeilingNs() : node.patienceNs(nowNs);
+    return isSettling && !node.isPaced() ? timings.patienceCeilingNs() : node.patienceNs(nowNs);
   }
 
   /**
@@ -224,7 +224,7 @@ public final class Suspicion {
     long calmNs = timings.patienceFloorNs() / 2;
     for (NodeWatch node : nodes.all()) {
       if (node.isPresent()
-          && !node.isInactive()
+          && !node.isPaced()
           && (node.hasEnded() || nowNs - node.heardAtNs() > calmNs)) {
         return false;
       }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.node.catchup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotpair.engine.kernel.model.AdoptedView;
@@ -57,6 +58,10 @@ class PrimaryCatchUpTest {
   private View view = new View(1, 1, 0, List.of(PRIMARY));
   private long damaged;
   private boolean isOlderBuild;
+  private boolean isStandby;
+  private boolean isPulling;
+  private long committed;
+  private long last = LAST;
   private int room = Integer.MAX_VALUE;
   private boolean isTemporary;
   private boolean hasSnapshot = true;
@@ -88,6 +93,51 @@ class PrimaryCatchUpTest {
   void shouldBatchTheRequestedOperationsAroundOtherRecords() {
     requestRecords(3, 40);
     assertEquals(List.of("3-14", "15-26", "27-29", "30", "31-32", "33", "34-40"), frames);
+  }
+
+  @Test
+  void shouldSendAnInactiveNodeCommittedRecordsFromAStandbyAndLetThemCollect() {
+    isStandby = true;
+    committed = 5;
+    requestRecords(3, 20);
+    assertEquals(List.of(), frames, "a joining replica must ask the primary");
+
+    isPulling = true;
+    catchUp.on(new PeerMessage.CatchUpRequest(JOINER, 0, 1, 3, 20));
+    for (int ms = 0; ms <= 10; ms++, committed++) {
+      catchUp.poll(nowNs + TimeUnit.MILLISECONDS.toNanos(ms));
+    }
+    assertEquals(List.of("3-5", "6-15"), frames);
+    assertEquals(3, catchUp.heldFrom());
+    assertFalse(catchUp.isServingJoiner());
+
+    view = new View(2, 2, 0, List.of(PRIMARY));
+    pass(2, true);
+    assertEquals(2, frames.size(), "the request has ended with its epoch");
+  }
+
+  @Test
+  void shouldKeepAnInactiveNodesRequestOpenWhileNothingIsCommitted() {
+    isPulling = true;
+    committed = 2;
+    requestRecords(3, 20);
+    pass(60, true);
+
+    committed = 4;
+    pass(1, true);
+    assertEquals(List.of("3-4"), frames);
+  }
+
+  @Test
+  void shouldLetAnInactiveNodeExtendItsRangeBeyondTheJournal() {
+    isPulling = true;
+    committed = LAST;
+    requestRecords(LAST - 4, LAST + 10);
+    requestRecords(LAST + 11, LAST + 20);
+
+    committed = last = LAST + 12;
+    pass(1, true);
+    assertEquals(List.of("96-100", "101-112"), frames);
   }
 
   @Test
@@ -290,12 +340,27 @@ class PrimaryCatchUpTest {
 
     @Override
     public boolean isSequencing() {
-      return true;
+      return !isStandby;
     }
 
     @Override
     public boolean acceptsCatchUpBatches(Member replica) {
       return !isOlderBuild;
+    }
+
+    @Override
+    public boolean isPulling(Member replica) {
+      return isPulling;
+    }
+
+    @Override
+    public boolean isAlignedMember() {
+      return true;
+    }
+
+    @Override
+    public long committed() {
+      return committed;
     }
 
     @Override
@@ -373,7 +438,7 @@ class PrimaryCatchUpTest {
 
     @Override
     public long lastSequence() {
-      return LAST;
+      return last;
     }
 
     @Override
@@ -414,7 +479,7 @@ class PrimaryCatchUpTest {
 
     @Override
     public boolean next() {
-      if (sequence == LAST) {
+      if (sequence == last) {
         return false;
       }
       if (++sequence == damaged) {

@@ -27,6 +27,36 @@ class CatchUpRequestsTest {
     assertEquals(List.of("catchUp? 1", "catchUp? 4"), output.said);
   }
 
+  private long silenceUntilRepeat() {
+    long sinceNs = nowNs;
+    while (requests.due(0, true, nowNs += INTERVAL_NS) == CatchUpRequests.NOTHING) {
+      assertTrue(nowNs - sinceNs < 100 * SILENCE_NS, "no repeat");
+    }
+    return nowNs - sinceNs;
+  }
+
+  @Test
+  void shouldWaitLongerAtADistanceOnlyAfterANeedlessRepeat() {
+    requests.restart();
+    tick(0, 0);
+    assertEquals(SILENCE_NS, silenceUntilRepeat());
+    assertEquals(SILENCE_NS, silenceUntilRepeat());
+    requests.onDuplicate();
+    requests.onDuplicate();
+    assertEquals(2 * SILENCE_NS, silenceUntilRepeat());
+  }
+
+  @Test
+  void shouldAvoidASilentStandbyForAWhile() {
+    requests.restart();
+    tick(0, 0);
+    silenceUntilRepeat();
+    assertFalse(requests.avoidsStandby(nowNs));
+    silenceUntilRepeat();
+    assertTrue(requests.avoidsStandby(nowNs));
+    assertFalse(requests.avoidsStandby(nowNs + 100 * SILENCE_NS));
+  }
+
   @Test
   void shouldEndAnUnfinishedRequestOnceWhenTheLiveStreamDelivers() {
     requests.restart();
@@ -107,7 +137,7 @@ class CatchUpRequestsTest {
 
   private void tick(long sequence, long afterNs) {
     nowNs += afterNs;
-    long first = requests.due(sequence, nowNs);
+    long first = requests.due(sequence, false, nowNs);
     if (first != CatchUpRequests.NOTHING) {
       requests.onAsked(first, output.requestRecords(first));
     }

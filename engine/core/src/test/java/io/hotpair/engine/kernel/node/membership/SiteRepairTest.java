@@ -80,7 +80,7 @@ class SiteRepairTest {
   void shouldNotCountANodeThatIsDownOrRepairingItself() {
     corrupt(2, 0b1100);
     assertFalse(isDueBeside(3, 1, COMMITTED, 0));
-    assertFalse(isDueBeside(3, 1, COMMITTED, DELAY_NS - SILENCE_NS / 2));
+    assertFalse(isDueBeside(3, 1, COMMITTED, DELAY_NS - 1));
     assertFalse(isDue(DELAY_NS), "node 3 has just stopped");
     assertFalse(isDueBeside(3, 2, 10, 2 * DELAY_NS), "node 3 is catching up");
 

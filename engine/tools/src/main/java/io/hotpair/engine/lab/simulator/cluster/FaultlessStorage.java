@@ -87,6 +87,11 @@ record FaultlessStorage(SimDisk directory) implements StoragePort {
   }
 
   @Override
+  public Path copyAside(List<String> besides) {
+    throw new IllegalStateException("only a running node leaves its history");
+  }
+
+  @Override
   public Optional<Path> setAsideIfPeerServes(List<String> besides) {
     return Optional.empty();
   }

@@ -75,9 +75,9 @@ final class LinkHost implements SimClientStreams.Network, AnswerReceiver {
       link.checks().onConfirmation(node, frame);
     }
     if (frame.clusterId() == ClusterId.UNKNOWN) {
-      source.routes().sendIngress(nic, frame, false);
+      source.routes().sendFromLink(nic, frame);
     } else if (frame.clusterId() == link.sourceId()) {
-      source.routes().sendIngress(nic, frame.from(RunParameters.CLUSTER_ID), false);
+      source.routes().sendFromLink(nic, frame.from(RunParameters.CLUSTER_ID));
     }
     return SendResult.SENT;
   }

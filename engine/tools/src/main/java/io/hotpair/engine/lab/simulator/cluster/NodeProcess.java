@@ -10,6 +10,7 @@ import io.hotpair.engine.internal.adapter.Registration;
 import io.hotpair.engine.internal.adapter.TransportPeerOutput;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.storage.NodeStorage;
+import io.hotpair.engine.kernel.model.NodeDetails;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.NodeSetup;
@@ -119,7 +120,7 @@ final class NodeProcess {
     node.past().onStart(lastAtStart);
     nic = sim.network().join(node.endpoint());
     sim.network().restart(node.endpoint(), sim.nowNs());
-    connect(output, directory);
+    connect(output, directory, files);
     embedded = new EmbeddedClient(sim, node, random.split());
     link().ifPresent(link -> link.connect(node));
   }
@@ -140,7 +141,7 @@ final class NodeProcess {
         sim.parameters().sites());
   }
 
-  private void connect(TransportPeerOutput output, SimDirectory directory) {
+  private void connect(TransportPeerOutput output, SimDirectory directory, NodeStorage files) {
     ClusterId cluster = new ClusterId((other, source) -> {});
     keeper = new MembershipKeeper(directory, pipeline, cluster);
     AdapterLog log = new AdapterLog((event, values) -> {}, new Notices());
@@ -148,7 +149,17 @@ final class NodeProcess {
     adapters =
         new NodeAdapters(
             pipeline,
-            new Registration(own, directory.open(random.anyLong()), pipeline, journal, keeper, log),
+            new Registration(
+                own,
+                directory
+                    .open(random.anyLong())
+                    .with(
+                        NodeDetails.of(
+                            pipeline.protocol().sites().configured(), files.abandonedEnd())),
+                pipeline,
+                journal,
+                keeper,
+                log),
             new HeartbeatSender(own, pipeline, journal, keeper, clocks),
             output,
             clocks,

@@ -32,7 +32,7 @@ final class SecondWatchdog implements ViewSender {
     protocol =
         new WatchdogProtocol(
             register, roster, this, WatchdogEvents.NONE, timings, clock.monotonicNs(sim.nowNs()));
-    wire = new WatchdogWire(sim, register, roster, clock, frame -> {});
+    wire = new WatchdogWire(sim, register, roster, clock, (frame, need) -> {});
     wire.deliverTo(protocol);
   }
 

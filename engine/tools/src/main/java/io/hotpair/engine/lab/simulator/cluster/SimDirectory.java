@@ -1,6 +1,7 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.internal.adapter.MembershipKeeper;
+import io.hotpair.engine.kernel.model.NodeDetails;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.StorageIdentity;
@@ -65,7 +66,8 @@ final class SimDirectory implements MembershipKeeper.Store, StoredRegister.Store
         sim.builds().start(node.endpoint()),
         storage(),
         node.isObserver(),
-        Timeline.ROOT);
+        Timeline.ROOT,
+        NodeDetails.NONE);
   }
 
   private StorageIdentity storage() {

@@ -177,6 +177,13 @@ final class SimStorage implements StoragePort {
     return directory.resolve(SetAside.DIRECTORY_NAME);
   }
 
+  /** No node reads the copy, so the simulator keeps none. */
+  @Override
+  public Path copyAside(List<String> besides) {
+    node.points().pass();
+    return SimFiles.ROOT.resolve(SetAside.DIRECTORY_NAME);
+  }
+
   @Override
   public Optional<Path> setAsideIfPeerServes(List<String> besides) {
     if (!search.isPeerServing()

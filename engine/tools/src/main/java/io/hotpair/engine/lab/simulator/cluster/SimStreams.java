@@ -2,12 +2,15 @@ package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.Situation;
+import io.hotpair.engine.lab.simulator.cluster.SimRoutes.Need;
 import io.hotpair.engine.lab.simulator.network.Frame;
 import io.hotpair.engine.lab.simulator.network.FrameEdits;
 import io.hotpair.engine.lab.simulator.network.SimSink;
 import io.hotpair.engine.lab.simulator.network.StreamType;
+import io.hotpair.transport.frame.AddressedSink;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameRejections;
+import io.hotpair.transport.frame.FrameSink;
 import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.message.AnswerBatcher;
 import io.hotpair.transport.message.AnswerSender;
@@ -29,14 +32,17 @@ import io.hotpair.transport.streams.NodeStreams;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 
 /**
  * The simulated streams of one node process, which replace the production {@code NodeTransport}. As
- * in production, every other node receives every frame, and discards the frames that are not
- * addressed to it. The process may crash at each send.
+ * with multicast, every other node receives every frame, and discards the frames that are not
+ * addressed to it. With sites, which need unicast, catch-up goes only to its receiver. The process
+ * may crash at each send.
  */
 public final class SimStreams implements NodeStreams {
   private static final long CONNECT_NS = 2_000_000;
@@ -59,10 +65,13 @@ public final class SimStreams implements NodeStreams {
     this.sim = sim;
     this.node = node;
     this.cluster = cluster;
-    control = new ControlPublisher(sink(StreamType.CONTROL, this::sendControl));
+    control =
+        new ControlPublisher(
+            sink(StreamType.CONTROL, frame -> sendControl(frame, Need.REQUIRED)),
+            sink(StreamType.CONTROL, frame -> sendControl(frame, Need.OPTIONAL)));
     acks = new ControlPublisher(sink(StreamType.ACKS, this::sendData));
     records = new RecordPublisher(sink(StreamType.RECORDS, this::sendData));
-    catchUps = new CatchUpPublisher(sink(StreamType.CATCH_UP, this::sendData));
+    catchUps = new CatchUpPublisher(catchUpSink());
     FrameRejections rejections = sim.rejections();
     FrameReceiver ofControl =
         FrameReceiver.of(new ControlAdapter(handlers.control(), rejections, cluster));
@@ -77,6 +86,22 @@ public final class SimStreams implements NodeStreams {
     recipients = new Recipients(() -> ClientProcess.PAUSE_SPEED * node.localNs());
     var ingress = new IngressAdapter(handlers.ingress(), rejections, cluster, null, recipients);
     receivers.put(StreamType.INGRESS, new FrameReceiver(ingress));
+  }
+
+  private FrameSink catchUpSink() {
+    if (!sim.parameters().sites().exist()) {
+      return sink(StreamType.CATCH_UP, this::sendData);
+    }
+    Map<Integer, SimSink> sinks = new TreeMap<>();
+    for (SimNode other : sim.processes()) {
+      int id = other.id();
+      Consumer<Frame> route =
+          frame -> sim.routes().sendToNode(node.nic(), id, frame, node.localNs());
+      if (id != node.id()) {
+        sinks.put(id, sink(StreamType.CATCH_UP, frame -> sendData(frame, route)));
+      }
+    }
+    return new AddressedSink(sinks);
   }
 
   private SimSink sink(StreamType stream, Function<Frame, SendResult> network) {
@@ -111,18 +136,22 @@ public final class SimStreams implements NodeStreams {
     return isTaken;
   }
 
-  private SendResult sendControl(Frame original) {
+  private SendResult sendControl(Frame original, Need need) {
     node.points().pass();
     node.durabilityChecks().onSending(original);
     Frame frame = sim.injector().leaving(node, original);
     if (frame != null) {
-      sim.routes().sendToNodes(node.nic(), node.id(), frame, node.localNs());
-      sim.routes().sendToWatchdogs(node.nic(), frame, node.localNs());
+      sim.routes().sendToNodes(node.nic(), node.id(), frame, need, node.localNs());
+      sim.routes().sendToWatchdogs(node.nic(), frame, need, node.localNs());
     }
     return SendResult.SENT;
   }
 
   private SendResult sendData(Frame frame) {
+    return sendData(frame, whole -> sim.faults().splits().send(node, whole));
+  }
+
+  private SendResult sendData(Frame frame, Consumer<Frame> route) {
     if (frame.stream() != StreamType.ACKS && !sim.injector().isSending(node)) {
       return SendResult.BACK_PRESSURED;
     }
@@ -133,7 +162,7 @@ public final class SimStreams implements NodeStreams {
     node.durabilityChecks().onSending(frame);
     sim.countBatch(
         frame.stream() == StreamType.CATCH_UP ? "catch-up batches" : "record batches", frame);
-    sim.faults().splits().send(node, frame);
+    route.accept(frame);
     return SendResult.SENT;
   }
 

@@ -162,9 +162,9 @@ public final class SimWatchdog {
             register,
             roster,
             clock,
-            frame -> {
+            (frame, need) -> {
               points.pass();
-              sim.routes().sendToNodes(nic, SimRun.NOBODY, frame, sim.nowNs());
+              sim.routes().sendToNodes(nic, SimRun.NOBODY, frame, need, sim.nowNs());
             });
     isUp = true;
     sim.event(name, "starts at version #", register.read().version());
@@ -184,6 +184,10 @@ public final class SimWatchdog {
     if (scheduler != null) {
       protocol.prefer(scheduler.successors());
     }
+  }
+
+  boolean isDistant() {
+    return isUp && protocol.isDistant();
   }
 
   /** Drains a node's host, as before a reboot. */

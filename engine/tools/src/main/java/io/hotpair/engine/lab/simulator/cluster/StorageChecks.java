@@ -25,6 +25,20 @@ final class StorageChecks {
     }
   }
 
+  /** Checks that a node that has left its history has kept what it can replay, and no more (R6). */
+  static void onTruncated(SimNode node, long sharedTo) {
+    SimDisk disk = node.disk();
+    SimDisk log = disk.outputs();
+    boolean hasMore =
+        disk.last() > sharedTo
+            || disk.snapshots().stream().anyMatch(each -> each.sequence() > disk.last())
+            || (log.last() >= log.first() && log.output(log.last()).madeBy() > disk.last());
+    if (hasMore) {
+      throw new Violation(
+          "shared-history-is-kept", node.name() + " keeps files from after record " + sharedTo);
+    }
+  }
+
   /** Checks that each snapshot of a new primary is of its journal's history (J1). */
   static void onSequencing(SimNode node) {
     EpochTable epochs = node.journal().epochs();

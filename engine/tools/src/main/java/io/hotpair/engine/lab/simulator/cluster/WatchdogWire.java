@@ -12,6 +12,7 @@ import io.hotpair.engine.kernel.watchdog.ports.Register;
 import io.hotpair.engine.kernel.watchdog.ports.ViewSender;
 import io.hotpair.engine.kernel.watchdog.registration.Roster;
 import io.hotpair.engine.lab.simulator.base.SimClock;
+import io.hotpair.engine.lab.simulator.cluster.SimRoutes.Need;
 import io.hotpair.engine.lab.simulator.network.Frame;
 import io.hotpair.engine.lab.simulator.network.SimSink;
 import io.hotpair.engine.lab.simulator.network.StreamType;
@@ -26,6 +27,7 @@ import io.hotpair.transport.message.ControlPublisher;
 import io.hotpair.transport.message.FrameReceiver;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.agrona.concurrent.NanoClock;
 
@@ -42,7 +44,11 @@ public final class WatchdogWire implements ViewSender {
 
   /** Creates the encoder and decoder. The frames that the watchdog sends go to {@code network}. */
   WatchdogWire(
-      SimRun sim, Register register, Roster roster, SimClock clock, Consumer<Frame> network) {
+      SimRun sim,
+      Register register,
+      Roster roster,
+      SimClock clock,
+      BiConsumer<Frame, Need> network) {
     this.sim = sim;
     this.register = register;
     NanoClock monotonic = () -> clock.monotonicNs(sim.nowNs());
@@ -56,18 +62,23 @@ public final class WatchdogWire implements ViewSender {
         new WatchdogInbox(
             register.cluster(), cluster, new Notices(), RunParameters.DISCOVERY_NS, clocks);
     receiver = FrameReceiver.of(new ControlAdapter(inbox, sim.rejections(), cluster));
-    SimSink sink =
-        new SimSink(
-            StreamType.CONTROL,
-            Sizes.Streams.USUAL,
-            cluster,
-            frame -> {
-              lastSent = frame;
-              network.accept(frame);
-              return SendResult.SENT;
-            });
-    control = new ControlPublisher(sink);
+    control =
+        new ControlPublisher(
+            sink(cluster, frame -> network.accept(frame, Need.REQUIRED)),
+            sink(cluster, frame -> network.accept(frame, Need.OPTIONAL)));
     writer = new ViewWriter(control, register, roster, cluster, clocks, () -> {});
+  }
+
+  private SimSink sink(ClusterId cluster, Consumer<Frame> network) {
+    return new SimSink(
+        StreamType.CONTROL,
+        Sizes.Streams.USUAL,
+        cluster,
+        frame -> {
+          lastSent = frame;
+          network.accept(frame);
+          return SendResult.SENT;
+        });
   }
 
   void deliverTo(WatchdogProtocol protocol) {
@@ -81,6 +92,12 @@ public final class WatchdogWire implements ViewSender {
   @Override
   public void tell(View view, int nodeId, long incarnation) {
     writer.tell(view, nodeId, incarnation);
+    lastViews.put(nodeId, lastSent);
+  }
+
+  @Override
+  public void remind(View view, int nodeId, long incarnation) {
+    writer.remind(view, nodeId, incarnation);
     lastViews.put(nodeId, lastSent);
   }
 
