@@ -193,8 +193,8 @@ final class StandbyRole implements Role {
       poll(nowNs);
     }
     if (isPollDue || hasNews || machine.isOverdue(nowNs)) {
-      hasNews = false;
       review(nowNs);
+      hasNews = false;
     }
   }
 
@@ -255,7 +255,7 @@ final class StandbyRole implements Role {
     } else if (missing.isEmpty()) {
       long turnNs = roles.roster().number() * (2 * pollIntervalNs);
       machine.await(WatchdogState.CANDIDATE, Math.max(0, nextBidNs - nowNs) + turnNs, nowNs);
-      if (quorum.isOperatorVouching() || machine.isOverdue(nowNs)) {
+      if (quorum.isOperatorVouching() || (machine.isOverdue(nowNs) && mayBidNow(stored, nowNs))) {
         ballot = cluster.ballots().draw();
         machine.await(WatchdogState.PREPARING, timeoutNs, nowNs);
         poll(nowNs);
@@ -265,6 +265,16 @@ final class StandbyRole implements Role {
     } else {
       blockAfterDeadline(withoutPromises(stored, missing, nowNs), nowNs);
     }
+  }
+
+  /**
+   * A handover deposes a watchdog that works, and a member that has failed unnoticed would block
+   * its successor. It therefore starts only as the last response to the latest poll arrives (X1).
+   */
+  private boolean mayBidNow(StoredView stored, long nowNs) {
+    return !isAskedToTakeOver()
+        || (hasNews
+            && quorum.missing(stored, answer -> answer.atNs() - polledAtNs >= 0, nowNs).isEmpty());
   }
 
   private boolean wouldPromise(Answer answer, long nowNs) {

@@ -1,10 +1,15 @@
 package io.hotpair.engine.kernel.watchdog;
 
 import static io.hotpair.engine.kernel.watchdog.FakeSite.MS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.model.ProcessIds;
+import io.hotpair.engine.kernel.model.Site;
+import io.hotpair.engine.kernel.model.SiteState;
+import io.hotpair.engine.kernel.watchdog.registration.Roster;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeReport;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeTable;
 import io.hotpair.engine.kernel.watchdog.suspicion.Suspicion;
@@ -16,9 +21,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The standby watchdog of the second site (X4). */
+/** The standby watchdog of the second site (X1, X4). */
 class DistantWatchdogTest {
+  private static final int WEST_WATCHDOG = ProcessIds.watchdog(1);
+
   private final WatchdogTimings timings = FakeCluster.timings();
   private final long pollNs = timings.takeoverPatienceNs() / 4;
 
@@ -45,5 +54,41 @@ class DistantWatchdogTest {
 
   private static NodeReport beat(int nodeId, long nowNs) {
     return new NodeReport().from(nodeId, NodeRole.HOT, 1).beat(1 + nowNs / 1_000, nowNs);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldDeposeTheOtherSitesWatchdogOnlyWhileAllMembersAnswer(boolean isPrimaryLost) {
+    FakeSite site = handingOver();
+    int primaryId = site.view().primaryId();
+    site.register = site.register.lost();
+    site.roster = new Roster(Set.of(), 2, 1, FakeProcess.FIRST_WIRE, false, site.roster.sites());
+    site.startWatchdog();
+    site.run(pollNs + pollNs / 2);
+    if (isPrimaryLost) {
+      site.kill(primaryId);
+    }
+
+    long ballot = 0;
+    for (long endNs = site.nowNs + 2 * pollNs; site.nowNs < endNs; site.run(1)) {
+      ballot = Math.max(ballot, site.askedBallot());
+    }
+
+    assertEquals(isPrimaryLost, ballot == 0);
+  }
+
+  private static FakeSite handingOver() {
+    FakeSite site = FakeSite.withInactive(new Site("west", 0b1100 | 1L << WEST_WATCHDOG));
+    for (FakeProcess process : site.processes) {
+      process.followedTo = site.directories[site.view().primaryId()].journal.sequence();
+      site.watchdog.sites().watch().onReport(process.nodeId, 0, 0, "", 3 * MS);
+    }
+    site.run(10 * MS);
+    site.watchdog.sites().switchTo("west", site.nowNs);
+    site.run(10 * MS);
+    site.watchdog.onSpeaks(WEST_WATCHDOG, 1, 6, 6, site.nowNs);
+    site.run(MS);
+    assertEquals(SiteState.Phase.HANDING_OVER, site.register.metadata().siteState().phase());
+    return site;
   }
 }
