@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.watchdog;
 
 import io.hotpair.engine.kernel.model.ProcessIds;
+import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.watchdog.ports.WatchdogPorts;
 import io.hotpair.engine.kernel.watchdog.status.OperatorTexts;
@@ -47,8 +48,11 @@ public final class HistoryActions {
     if (!isServing || cluster.timelines().conflict().isPresent()) {
       throw new IllegalStateException(OperatorTexts.NOTHING_TO_KEEP);
     }
-    if (roles.active().siteState().isUnderWay()) {
-      throw new IllegalStateException("a site switch is in progress. Try again in a moment");
+    // The takeover that ends a switch could come before the primary has stored the timeline.
+    if (roles.active().siteState().phase() != SiteState.Phase.STEADY) {
+      throw new IllegalStateException(
+          "a site switch has not ended. Check that the active site's watchdog is running, and"
+              + " repeat the command there");
     }
     List<Integer> oldBuilds = cluster.timelines().oldBuilds();
     if (!oldBuilds.isEmpty()) {

@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.watchdog;
 import static io.hotpair.engine.kernel.watchdog.FakeSite.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.NodeRole;
@@ -75,6 +76,19 @@ class DistantWatchdogTest {
     }
 
     assertEquals(isPrimaryLost, ballot == 0);
+  }
+
+  @Test
+  void shouldKeepNoHistoryWhileItHandsOver() {
+    FakeSite site = handingOver();
+    long version = site.view().version();
+
+    IllegalStateException refusal =
+        assertThrows(
+            IllegalStateException.class, () -> site.watchdog.history().keep(version, site.nowNs));
+
+    assertTrue(refusal.getMessage().startsWith("a site switch has not ended"), refusal::getMessage);
+    assertTrue(site.register.metadata().timeline().isRoot());
   }
 
   private static FakeSite handingOver() {
