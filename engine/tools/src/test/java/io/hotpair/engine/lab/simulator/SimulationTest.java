@@ -136,6 +136,7 @@ class SimulationTest {
     assertTrue(switches.count("reversed site switches") >= 10, switches::summary);
     SimulationReport losses = run(RunKind.SITE_LOSS, QUICK_SEEDS, 1);
     assertTrue(losses.count(Situation.JOURNAL_SET_ASIDE) >= QUICK_SEEDS, losses::summary);
+    assertTrue(losses.count(Situation.SHARED_HISTORY_KEPT) >= QUICK_SEEDS, losses::summary);
   }
 
   @ParameterizedTest

@@ -28,6 +28,7 @@ public enum Situation {
   SNAPSHOT_OF_INACTIVE_NODE("a node of the inactive site takes a snapshot"),
   REPAIR_FROM_PEER("a node with corrupt files repairs itself from its peer"),
   JOURNAL_SET_ASIDE("a node sets an abandoned history aside"),
+  SHARED_HISTORY_KEPT("such a node keeps all records that both histories share"),
   CHANGED_SERVICE("a node restarts with a changed service, and its replay differs"),
   FOREIGN_DIGEST("a node starts with a stored digest of another history"),
   SKIP("an operator skips a call that throws"),

@@ -1,6 +1,7 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import io.hotpair.journal.record.EpochTable;
@@ -25,8 +26,8 @@ final class StorageChecks {
     }
   }
 
-  /** Checks that a node that has left its history has kept what it can replay, and no more (R6). */
-  static void onTruncated(SimNode node, long sharedTo) {
+  /** Checks that a node that has left its history has kept nothing but shared records (R6). */
+  static void onTruncated(SimRun sim, SimNode node, long sharedTo) {
     SimDisk disk = node.disk();
     SimDisk log = disk.outputs();
     boolean hasMore =
@@ -36,6 +37,9 @@ final class StorageChecks {
     if (hasMore) {
       throw new Violation(
           "shared-history-is-kept", node.name() + " keeps files from after record " + sharedTo);
+    }
+    if (sharedTo > 0 && disk.last() == sharedTo) {
+      sim.reach(Situation.SHARED_HISTORY_KEPT);
     }
   }
 

@@ -227,7 +227,7 @@ final class StorageTasks {
       }
       case "repairing" -> sim.reach(Situation.REPAIR_FROM_PEER);
       case "historyGivenUp" -> sim.reach(Situation.JOURNAL_SET_ASIDE);
-      case "historyTruncated" -> StorageChecks.onTruncated(node, (long) keyValues[1]);
+      case "historyTruncated" -> StorageChecks.onTruncated(sim, node, (long) keyValues[1]);
       case "snapshotSkipped" -> hasUnusableSnapshot = true;
       case "divergence" -> {
         onSnapshotFailed();
