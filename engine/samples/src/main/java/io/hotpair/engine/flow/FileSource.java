@@ -37,13 +37,16 @@ abstract class FileSource implements OperationSource {
     if (first == FlowInput.END) {
       throw new FlowException(input.name() + ": is empty; name a file with orders in it");
     }
+    if (input.isUnprefixedItch()) {
+      return new ItchReader(input, orders, false);
+    }
     final String format = ForeignFormat.of(input);
     if (format != null) {
       throw new FlowException(input.name() + ": " + format);
     }
     // ITCH begins with the high byte of a length, and no message is longer than 50 bytes.
     if (first == 0) {
-      return new ItchReader(input, orders);
+      return new ItchReader(input, orders, true);
     }
     if (isText(first)) {
       return new LobsterReader(input, orders);

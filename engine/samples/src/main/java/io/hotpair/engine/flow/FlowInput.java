@@ -5,6 +5,7 @@ import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -105,6 +106,11 @@ final class FlowInput implements AutoCloseable {
     return limit >= start.length && Arrays.equals(buffer, 0, start.length, start, 0, start.length);
   }
 
+  /** Returns whether this is ITCH without length prefixes. Call this before reading anything. */
+  boolean isUnprefixedItch() throws IOException {
+    return peek() != END && ItchLengths.areOmitted(buffer, limit);
+  }
+
   /** Reads {@code length} bytes, or fewer at the end of the file, and returns their count. */
   int read(byte[] into, int offset, int length) throws IOException {
     int done = 0;
@@ -145,7 +151,13 @@ final class FlowInput implements AutoCloseable {
       stream.mark(2);
       final boolean isGzip = stream.read() == GZIP_MAGIC_1 && stream.read() == GZIP_MAGIC_2;
       stream.reset();
-      return TextEncoding.utf8(isGzip ? new GZIPInputStream(stream, BUFFER_LENGTH) : stream);
+      final InputStream unpacked =
+          isGzip ? new BufferedInputStream(new GZIPInputStream(stream, BUFFER_LENGTH)) : stream;
+      unpacked.mark(ItchLengths.SAMPLE_LENGTH);
+      final byte[] start = unpacked.readNBytes(ItchLengths.SAMPLE_LENGTH);
+      unpacked.reset();
+      // A message's type and the 0 after it look like a character in UTF-16.
+      return ItchLengths.areOmitted(start, start.length) ? unpacked : TextEncoding.utf8(unpacked);
     } catch (IOException e) {
       content.close();
       throw e;
@@ -163,6 +175,8 @@ final class FlowInput implements AutoCloseable {
               + (isZip ? " is damaged or has a password (" : " is damaged (")
               + cause.getMessage()
               + "); copy it again";
+    } else if (cause instanceof CharacterCodingException) {
+      what = "begins like text in UTF-16, but is not; name a file of LOBSTER messages or ITCH 5.0";
     } else {
       what = "cannot be read (" + cause + "); check the file and its permissions";
     }

@@ -1,5 +1,7 @@
 package io.hotpair.engine.flow;
 
+import java.util.stream.IntStream;
+
 /** Lengths of the messages of NASDAQ TotalView-ITCH 5.0, by type. */
 final class ItchLengths {
   /** The value that {@link #length} returns for an unknown message type. */
@@ -7,7 +9,21 @@ final class ItchLengths {
 
   static final int MAX_LENGTH = 50;
 
+  /** Enough bytes for ten messages, which no text resembles by chance. */
+  static final int SAMPLE_LENGTH = 10 * MAX_LENGTH;
+
   private ItchLengths() {}
+
+  /** Returns whether a file starts with messages that have no length prefixes. */
+  static boolean areOmitted(byte[] start, int available) {
+    int end = Math.min(available, SAMPLE_LENGTH);
+    int at = 0;
+    while (at < end && length(start[at]) != UNKNOWN) {
+      at += length(start[at]);
+    }
+    boolean isWhole = end == SAMPLE_LENGTH ? at >= end : at == end;
+    return isWhole && IntStream.range(0, end).anyMatch(i -> start[i] == 0);
+  }
 
   static int length(int type) {
     return switch (type) {

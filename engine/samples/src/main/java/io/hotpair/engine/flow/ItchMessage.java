@@ -17,23 +17,40 @@ final class ItchMessage {
       "this is not an ITCH 5.0 file, or it is damaged from here on";
 
   private final FlowInput input;
+  private final int prefixLength;
   private final byte[] bytes = new byte[ItchLengths.MAX_LENGTH];
   private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
 
-  /** The offset of the message's length prefix in the uncompressed content. */
+  /** The offset of the message, with any length prefix, in the uncompressed content. */
   private long messageOffset;
 
-  ItchMessage(FlowInput input) {
+  ItchMessage(FlowInput input, boolean hasPrefixes) {
+    prefixLength = hasPrefixes ? LENGTH_LENGTH : 0;
     this.input = input;
   }
 
   /** Reads the next message. Returns false at the end of the file. */
   boolean read() throws IOException {
     messageOffset = input.offset();
-    final int high = input.read();
-    if (high == FlowInput.END) {
+    final int first = input.read();
+    if (first == FlowInput.END) {
       return false;
     }
+    if (prefixLength > 0) {
+      return readPrefixed(first);
+    }
+    if (ItchLengths.length(first) == ItchLengths.UNKNOWN) {
+      throw error(messageOffset, unknown(first), NOT_ITCH);
+    }
+    readBody(first);
+    return true;
+  }
+
+  private static String unknown(int type) {
+    return "message type " + printable(type) + " is not one of ITCH 5.0";
+  }
+
+  private boolean readPrefixed(int high) throws IOException {
     final int length = (high << Byte.SIZE) | orCut(input.read(), "inside a length");
     if (length == 0 && input.peek() == FlowInput.END) {
       return false; // NASDAQ ends its files with a zero length.
@@ -43,9 +60,7 @@ final class ItchMessage {
     if (length == 0 || expected == ItchLengths.UNKNOWN) {
       throw error(
           messageOffset,
-          length == 0
-              ? "a message of length 0 before the end"
-              : "message type " + printable(type) + " is not one of ITCH 5.0",
+          length == 0 ? "a message of length 0 before the end" : unknown(type),
           NOT_ITCH);
     }
     if (length != expected) {
@@ -59,12 +74,17 @@ final class ItchMessage {
               + length,
           NOT_ITCH);
     }
+    readBody(type);
+    return true;
+  }
+
+  private void readBody(int type) throws IOException {
+    final int length = ItchLengths.length(type);
     bytes[0] = (byte) type;
     final int rest = input.read(bytes, 1, length - 1);
     if (rest < length - 1) {
       throw cut("inside a message (" + (rest + 1) + " of " + length + " bytes)");
     }
-    return true;
   }
 
   int type() {
@@ -79,7 +99,7 @@ final class ItchMessage {
     final long value = buffer.getLong(at, ByteOrder.BIG_ENDIAN);
     if (value < 0 || value > OrderEncoder.MAX_ORDER_ID) {
       throw error(
-          messageOffset + LENGTH_LENGTH + at,
+          messageOffset + prefixLength + at,
           "order reference "
               + Long.toUnsignedString(value)
               + " is above "
@@ -99,7 +119,7 @@ final class ItchMessage {
       case 'S' -> Side.SELL;
       default ->
           throw error(
-              messageOffset + LENGTH_LENGTH + at,
+              messageOffset + prefixLength + at,
               "side " + printable(bytes[at] & 0xFF) + " is neither B nor S",
               DAMAGED);
     };

@@ -4,8 +4,8 @@ import io.hotpair.engine.orderbook.sbe.Side;
 import java.io.IOException;
 
 /**
- * Reads NASDAQ TotalView-ITCH 5.0 files, in which each message has a two-byte big-endian length
- * prefix. The stock locate code becomes the symbol id.
+ * Reads NASDAQ TotalView-ITCH 5.0 files, with or without a two-byte big-endian length before each
+ * message. The stock locate code becomes the symbol id.
  *
  * <p>Types A and F become new limit orders, X a reduce, D a cancel, and U a replace. An execution
  * (E, C) becomes an order on the opposite side that matches the executed order. Other messages do
@@ -28,9 +28,9 @@ final class ItchReader extends FileSource {
 
   private final ItchMessage message;
 
-  ItchReader(FlowInput input, OrderEncoder orders) {
+  ItchReader(FlowInput input, OrderEncoder orders, boolean hasPrefixes) {
     super(input, orders);
-    message = new ItchMessage(input);
+    message = new ItchMessage(input, hasPrefixes);
   }
 
   @Override

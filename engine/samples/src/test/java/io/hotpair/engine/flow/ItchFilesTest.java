@@ -10,6 +10,8 @@ import java.util.List;
 import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ItchFilesTest {
   private static final String IOC_ID = "\"id\":461168601842738790";
@@ -101,6 +103,37 @@ class ItchFilesTest {
     final byte[] content = new ItchMessages().deleted(1, 5).deleted(1, 6).raw(0, 0).toBytes();
     assertEquals(
         new FlowSummary(2, 0, 0), FlowSources.check(Flows.write(directory, Flows.gzip(content))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 100})
+  void shouldReadMessagesWithoutLengths(int orders) {
+    final ItchMessages messages = new ItchMessages().other('S', 12);
+    for (int id = 1; id <= orders; id++) {
+      messages.add(7, id, 'B', 100, "AAPL", 2_500_000).deleted(7, id);
+    }
+    final List<String> expected = read(messages.toBytes());
+    final byte[] bare = messages.withoutLengths();
+
+    assertEquals(2 * orders, expected.size());
+    assertEquals(expected, read(bare));
+    assertEquals(expected, read(Flows.gzip(bare)));
+  }
+
+  @Test
+  void shouldNameTheOffsetOfDamageInMessagesWithoutLengths() {
+    final ItchMessages messages = new ItchMessages();
+    for (int id = 1; id <= 20; id++) {
+      messages.add(7, id, 'B', 100, "AAPL", 2_500_000);
+    }
+    final byte[] bare = messages.withoutLengths();
+    Flows.refuse(Flows.write(directory, Arrays.copyOf(bare, 700)), "offset 684", "the file ends");
+    bare[684] = '?';
+    Flows.refuse(Flows.write(directory, bare), "offset 684", "type '?' is not one of ITCH");
+  }
+
+  private List<String> read(byte[] content) {
+    return Flows.describe(FlowSources.orders(Flows.write(directory, content)));
   }
 
   @Test

@@ -13,6 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Writes length-prefixed ITCH 5.0 messages. */
 final class ItchMessages {
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream bare = new ByteArrayOutputStream();
   private final DataOutputStream out = new DataOutputStream(bytes);
 
   ItchMessages add(int locate, long ref, char side, int shares, String stock, long price) {
@@ -82,6 +83,10 @@ final class ItchMessages {
     return bytes.toByteArray();
   }
 
+  byte[] withoutLengths() {
+    return bare.toByteArray();
+  }
+
   private interface Fields {
     void write(UnsafeBuffer buffer);
   }
@@ -94,6 +99,7 @@ final class ItchMessages {
     try {
       out.writeShort(length);
       out.write(buffer.byteArray());
+      bare.write(buffer.byteArray());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
