@@ -78,6 +78,11 @@ public final class NativeFile implements AutoCloseable {
 
   private static native String strerror(int error);
 
+  /** Returns the C library's text for an errno, in the process's language. */
+  static String textOf(int error) {
+    return strerror(error);
+  }
+
   private static String describe(int error) {
     return "[" + error + "] " + strerror(error);
   }

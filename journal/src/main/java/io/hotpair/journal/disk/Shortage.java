@@ -2,7 +2,6 @@ package io.hotpair.journal.disk;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Names the resource that a "full" disk has run out of. It is not always bytes. */
@@ -41,15 +40,14 @@ public final class Shortage {
     if (error instanceof Throwable failure && failure.getCause() != null) {
       text += failure.getCause();
     }
-    String lower = text.toLowerCase(Locale.ROOT);
-    if (lower.contains("quota exceeded")) {
+    if (SystemError.QUOTA_EXCEEDED.isIn(text)) {
       return ". A disk quota is used up, whatever the disk has free. Raise it ('quota', 'repquota')";
-    } else if (lower.contains("file too large")) {
+    } else if (SystemError.FILE_TOO_LARGE.isIn(text)) {
       return ". A file has reached the size limit. Raise 'ulimit -f', or LimitFSIZE in the unit";
-    } else if (lower.contains("too many open files")) {
+    } else if (SystemError.TOO_MANY_FILES.isIn(text)) {
       return ". The file descriptors have run out. Raise 'ulimit -n', or LimitNOFILE in the unit";
     }
-    return lower.contains("no space left") ? ". " + ofInodes(path).orElse(ofBytes(path)) : "";
+    return SystemError.NO_SPACE.isIn(text) ? ". " + ofInodes(path).orElse(ofBytes(path)) : "";
   }
 
   private static String ofBytes(Path path) {

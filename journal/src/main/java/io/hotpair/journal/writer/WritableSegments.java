@@ -2,6 +2,7 @@ package io.hotpair.journal.writer;
 
 import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.disk.FreeSpace;
+import io.hotpair.journal.disk.SystemError;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.segment.ForcedMark;
 import io.hotpair.journal.segment.SegmentAppender;
@@ -363,7 +364,7 @@ public final class WritableSegments implements AutoCloseable {
         && (failure instanceof NoSuchFileException
             || failure instanceof FileNotFoundException
             || failure instanceof RuntimeException
-            || String.valueOf(failure.getMessage()).contains("No such file")
+            || SystemError.NO_SUCH_FILE.isIn(String.valueOf(failure.getMessage()))
             || mayBeDeletion(failure.getCause()));
   }
 

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotpair.testing.Program;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +43,28 @@ class ShortageTest {
   private void fill() throws IOException {
     for (int file = 0; file < 100; file++) {
       Files.write(disk.resolve("file-" + file), new byte[1 << 16]);
+    }
+  }
+
+  @Test
+  void shouldNameAFullDiskInAnyLanguage() {
+    String output =
+        Program.java(List.of(), FullDisk.class, disk)
+            .env("LC_ALL", "C.UTF-8")
+            .env("LANGUAGE", "de")
+            .expect(0);
+    assumeTrue(!output.contains("No space left"), "needs the C library's German messages");
+    assertContains(output, "Speicherplatz", "The file system of " + disk);
+  }
+
+  /** Prints a real error and its explanation. */
+  static final class FullDisk {
+    public static void main(String[] arguments) {
+      try (FileOutputStream full = new FileOutputStream("/dev/full")) {
+        full.write(1);
+      } catch (IOException e) {
+        System.out.println(e.getMessage() + Shortage.explain(Path.of(arguments[0]), e));
+      }
     }
   }
 

@@ -13,6 +13,7 @@ import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.disk.Shortage;
+import io.hotpair.journal.disk.SystemError;
 import io.hotpair.transport.TransportException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -146,7 +147,7 @@ public final class OneLineErrors {
   private static String line(Throwable error) {
     String line = String.valueOf(error.getMessage()).replaceAll("\\s*[\\r\\n]+\\s*", " ");
     Matcher path = PATH.matcher(line);
-    if (line.contains("No space left") && !line.contains("inodes") && path.find()) {
+    if (!line.contains("inodes") && path.find() && SystemError.NO_SPACE.isIn(line)) {
       line += Shortage.ofInodes(Path.of(path.group())).map(". "::concat).orElse("");
     }
     // Java reports this for a file name that the locale's charset cannot encode.
