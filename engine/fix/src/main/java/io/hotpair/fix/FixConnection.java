@@ -179,8 +179,9 @@ final class FixConnection implements AutoCloseable {
     DirectBuffer text = logon.text(days);
     if (session == null) {
       Kind kind = options.dropCopies().contains(name) ? Kind.DROP_COPY_LOGON : Kind.LOGON;
-      long policy = options.sessionOptions().policyOf(name).encodeForLogon();
-      long startNs = days.startNs(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
+      long nowMs = System.currentTimeMillis();
+      long policy = options.sessionOptions().policyOf(name).encodeForLogon(logon.sentMs(), nowMs);
+      long startNs = days.startNs(TimeUnit.MILLISECONDS.toNanos(nowMs));
       long secondOfDay = TimeUnit.NANOSECONDS.toSeconds(startNs) % TimeUnit.DAYS.toSeconds(1);
       logonOperation = cluster.offer(kind, policy, secondOfDay, text, 0, text.capacity());
     } else {

@@ -61,8 +61,8 @@ public final class FixService implements ReplicatedService {
   static final int ZONES = 6;
 
   /**
-   * The first service version that recovers from lost history. It also keeps bytes above 127, and
-   * uses up no MsgSeqNum for a gap fill that fills nothing.
+   * The first service version that recovers from lost history. It also keeps bytes above 127, uses
+   * up no MsgSeqNum for a gap fill that fills nothing, and serves while its time is ahead.
    */
   static final int LOSSES = 7;
 
@@ -195,6 +195,8 @@ public final class FixService implements ReplicatedService {
               kind == Kind.DROP_COPY_LOGON,
               SessionPolicy.decode(FixOperation.owner(buffer, offset)),
               SessionPolicy.canRecover(FixOperation.owner(buffer, offset)),
+              version >= LOSSES
+                  && SessionPolicy.isTimeConfirmed(FixOperation.owner(buffer, offset)),
               days(FixOperation.connection(buffer, offset)),
               operation.timestampNs()),
           answer);

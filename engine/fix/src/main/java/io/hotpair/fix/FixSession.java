@@ -42,8 +42,11 @@ final class FixSession {
   /** Whether the session has asked for a reset, or has been configured for one. */
   boolean isResetting;
 
-  /** The replicated time of the last accepted Logon. */
+  /** The replicated time of the last accepted Logon, less {@link #leadMs}. */
   long logonNs;
+
+  /** How far the replicated time was ahead of the true time at that Logon. It is usually 0. */
+  long leadMs;
 
   /** The SendingTime of the last accepted Logon. */
   long logonSentMs;

@@ -122,6 +122,7 @@ final class FixSnapshot {
     if (writtenFormat >= FIFTH_FORMAT) {
       longs(session.numbering.first());
       session.recovery.write(this::longs);
+      longs(session.leadMs);
     }
     end(out);
   }
@@ -263,6 +264,7 @@ final class FixSnapshot {
     if (format >= FIFTH_FORMAT) {
       session.numbering = session.numbering.startingAt(number());
       session.recovery.read(this::number);
+      session.leadMs = number();
     }
     if (format < THIRD_FORMAT && hasResets) {
       session.upgrade();

@@ -137,6 +137,11 @@ final class LogonRequest {
     return Fields.integerOrNone(fields, NextExpectedMsgSeqNum);
   }
 
+  /** Returns the SendingTime, or 0 if it is missing or malformed. */
+  long sentMs() {
+    return Timestamps.epochMsOr(fields, SendingTime, 0);
+  }
+
   boolean isReset() {
     return Fields.isYes(fields, ResetSeqNumFlag);
   }

@@ -3,9 +3,11 @@ package io.hotpair.fix;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgSeqNum;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.NextExpectedMsgSeqNum;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.ResetSeqNumFlag;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.SendingTime;
 
 import com.paritytrading.philadelphia.FIXMessage;
 import com.paritytrading.philadelphia.FIXValue;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Accepts or refuses Logons, and renumbers messages after a reset (F1) or a loss (H1). */
@@ -15,12 +17,14 @@ final class LogonRules {
    *
    * @param policy null if the gateway is too old to reset
    * @param canRecover whether the gateway can number a {@link Recovery}
+   * @param isTimeConfirmed whether the SendingTime agrees with the gateway's clock
    */
   record Attempt(
       FIXMessage message,
       boolean isDropCopy,
       @Nullable SessionPolicy policy,
       boolean canRecover,
+      boolean isTimeConfirmed,
       TradingDays days,
       long nowNs) {}
 
@@ -41,8 +45,14 @@ final class LogonRules {
     SessionPolicy policy = logon.policy == null ? session.policy : logon.policy;
     boolean isRequested = Fields.isYes(logon.message, ResetSeqNumFlag);
     long sequence = Fields.integerOrNone(logon.message, MsgSeqNum);
+    long leadMs =
+        logon.isTimeConfirmed
+            ? policy.leadMs(
+                Timestamps.epochMsOr(logon.message, SendingTime, Long.MAX_VALUE), logon.nowNs)
+            : 0;
+    long trueNs = logon.nowNs - TimeUnit.MILLISECONDS.toNanos(leadMs);
     if (session.connection == 0) {
-      session.logonNs = logon.nowNs; // the counterparty also counts the Logout that refuses it
+      session.logonNs = trueNs; // the counterparty also counts the Logout that refuses it
       if (!losses.isEmpty() && (sequence != 1 || isRequested || policy.resetsDaily())) {
         // Its earlier Logons may all be lost.
         session.recovery.onLoss(session.numbering, session.lastOutput + 1);
@@ -61,7 +71,7 @@ final class LogonRules {
     }
     long sentMs;
     try {
-      sentMs = policy.sendingTimeMs(logon.message, logon.nowNs);
+      sentMs = policy.sendingTimeMs(logon.message, logon.nowNs, leadMs);
     } catch (Refusal refusal) {
       return refuse(session, logon, refusal.getMessage());
     }
@@ -76,7 +86,7 @@ final class LogonRules {
       // A stalled gateway must not displace a later connection, and a reset hides its low number.
       return refuse(session, logon, "a Logon with a later SendingTime has been accepted");
     }
-    boolean isNewDay = session.logonNs < logon.days.startNs(logon.nowNs);
+    boolean isNewDay = session.logonNs < logon.days.startNs(trueNs);
     boolean isReset = isRequested || (policy.resetsDaily() && isNewDay);
     if (!isReset && sequence < session.next) {
       session.lowLogons++;
@@ -91,6 +101,7 @@ final class LogonRules {
     session.policy = policy;
     session.isResetting |= isRequested || policy.resetsDaily();
     session.logonSentMs = sentMs;
+    session.leadMs = leadMs;
     return accept(session, logon, isReset);
   }
 
@@ -122,9 +133,12 @@ final class LogonRules {
     if (!session.isLoggedOn || session.connection != connection) {
       return refuseWithoutOutput(session, "this connection has been logged out");
     }
+    boolean isTimeConfirmed = session.leadMs > 0; // by the Logon that has opened the connection
+    TradingDays days = session.ids.days();
     return onLogon(
         session,
-        new Attempt(message, session.isDropCopy, session.policy, true, session.ids.days(), nowNs));
+        new Attempt(
+            message, session.isDropCopy, session.policy, true, isTimeConfirmed, days, nowNs));
   }
 
   private @Nullable String whyInvalid(FIXMessage message, boolean isResetRequested) {
@@ -179,7 +193,7 @@ final class LogonRules {
     }
     long lowLogons = isReset ? 0 : session.lowLogons;
     session.lowLogons = 0;
-    session.logonNs = logon.nowNs;
+    session.logonNs = logon.nowNs - TimeUnit.MILLISECONDS.toNanos(session.leadMs);
     session.ids.follow(logon.days, logon.nowNs);
     long sequence = Fields.integerOrNone(logon.message, MsgSeqNum);
     // A Logon with too high a number must not block the orders of a corrected one.

@@ -86,7 +86,7 @@ final class MessageChecks {
     if (defect != null) {
       throw defect;
     }
-    long sentMs = session.policy.sendingTimeMs(message, nowNs);
+    long sentMs = session.policy.sendingTimeMs(message, nowNs, session.leadMs);
     if (Fields.isYes(message, PossDupFlag)) {
       // Whole seconds are compared, because the two fields may differ in precision.
       if (Timestamps.epochMs(message, OrigSendingTime) / 1000 > sentMs / 1000) {

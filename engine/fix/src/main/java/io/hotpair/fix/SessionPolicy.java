@@ -23,6 +23,9 @@ record SessionPolicy(boolean resetsDaily, boolean dayOrdersExpire, int tolerance
   /** Describes the gateway and not the session, so the service does not store it. */
   private static final int GATEWAY_RECOVERS = 8;
 
+  /** Describes one Logon, whose SendingTime agrees with the gateway's clock. */
+  private static final int GATEWAY_CONFIRMS_TIME = 16;
+
   private static final int FLAG_BITS = 8;
 
   /** Returns null for the Logon of an older gateway, which sends no policy and cannot reset. */
@@ -38,8 +41,32 @@ record SessionPolicy(boolean resetsDaily, boolean dayOrdersExpire, int tolerance
     return (bits & IS_PRESENT) != 0 && (bits & GATEWAY_RECOVERS) != 0;
   }
 
+  static boolean isTimeConfirmed(long bits) {
+    return (bits & IS_PRESENT) != 0 && (bits & GATEWAY_CONFIRMS_TIME) != 0;
+  }
+
   long encodeForLogon() {
     return encode() | GATEWAY_RECOVERS;
+  }
+
+  /** Like {@link #encodeForLogon()}, with the gateway's opinion of the Logon's SendingTime. */
+  long encodeForLogon(long sentMs, long gatewayMs) {
+    boolean isAgreed = Math.abs(gatewayMs - sentMs) <= agreeingMs();
+    return encodeForLogon() | (isAgreed ? GATEWAY_CONFIRMS_TIME : 0);
+  }
+
+  /** A session without a tolerance still needs the right day for its resets. */
+  private long agreeingMs() {
+    return TimeUnit.SECONDS.toMillis(toleranceS > 0 ? toleranceS : INITIAL.toleranceS);
+  }
+
+  /**
+   * Returns how far the cluster's time is ahead of a SendingTime that the gateway has confirmed, or
+   * 0 if they agree. Two clocks outvote the replicated time, which cannot go back after an error.
+   */
+  long leadMs(long sentMs, long nowNs) {
+    long leadMs = TimeUnit.NANOSECONDS.toMillis(nowNs) - sentMs;
+    return leadMs > agreeingMs() ? leadMs : 0;
   }
 
   long encode() {
@@ -49,18 +76,23 @@ record SessionPolicy(boolean resetsDaily, boolean dayOrdersExpire, int tolerance
         | (dayOrdersExpire ? DAY_ORDERS_EXPIRE : 0);
   }
 
-  /** Returns a message's SendingTime in milliseconds since 1970, unless it is too far off. */
-  long sendingTimeMs(FIXMessage message, long nowNs) throws Refusal {
+  /**
+   * Returns a message's SendingTime in milliseconds since 1970, unless it is too far off.
+   *
+   * @param leadMs the {@link #leadMs} of the session's Logon. The lead has only shrunk since.
+   */
+  long sendingTimeMs(FIXMessage message, long nowNs, long leadMs) throws Refusal {
     long sentMs = Timestamps.epochMs(message, SendingTime);
     long nowMs = TimeUnit.NANOSECONDS.toMillis(nowNs);
-    if (toleranceS > 0 && Math.abs(nowMs - sentMs) > TimeUnit.SECONDS.toMillis(toleranceS)) {
+    long toleranceMs = TimeUnit.SECONDS.toMillis(toleranceS);
+    if (toleranceS > 0 && (sentMs > nowMs + toleranceMs || sentMs < nowMs - leadMs - toleranceMs)) {
       throw new Refusal(
           SendingTime,
           SendingTimeAccuracyProblem,
           "SendingTime must be within "
               + toleranceS
               + " s of "
-              + Instant.ofEpochMilli(nowMs)
+              + Instant.ofEpochMilli(nowMs - leadMs)
               + ": check your clock, and send UTC");
     }
     return sentMs;

@@ -28,6 +28,15 @@ final class Timestamps {
     return (minutes * 60 + number(value, 15, 17)) * 1000 + number(value, 18, 21);
   }
 
+  /** Returns a UTCTimestamp, or {@code otherwise} if it is missing or malformed. */
+  static long epochMsOr(FIXMessage message, int tag, long otherwise) {
+    try {
+      return epochMs(message, tag);
+    } catch (Refusal refusal) {
+      return otherwise;
+    }
+  }
+
   static void checkTimestamp(int tag, FIXValue value) throws Refusal {
     int length = value.length();
     boolean isValid =

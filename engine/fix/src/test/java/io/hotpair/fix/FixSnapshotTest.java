@@ -27,10 +27,10 @@ class FixSnapshotTest {
 
   @ParameterizedTest
   @CsvSource({
-    "14, 0, no trading days",
-    "11, -1, recovery has no state",
-    "11, 3, recovery has no state",
-    "10, -1, recovery has no state"
+    "15, 0, no trading days",
+    "12, -1, recovery has no state",
+    "12, 3, recovery has no state",
+    "11, -1, recovery has no state"
   })
   void shouldRefuseADamagedSession(int fieldFromEnd, long value, String cause) {
     FixServiceDriver served = FixServiceDriver.ready(7);
