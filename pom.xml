@@ -15,6 +15,7 @@
     <module>transport</module>
     <module>journal</module>
     <module>engine/core</module>
+    <module>engine/shaded</module>
     <module>engine/kit</module>
     <module>engine/samples</module>
     <module>engine/gateway</module>

@@ -230,10 +230,23 @@
         </plugins>
       </build>
     </profile>
-    <!-- PositionsIT runs the example's jar. This only orders the build, and adds nothing to the class path. -->
+    <!-- EmbeddingIT and PositionsIT run these jars. This only orders the build, and adds nothing to the class path. -->
     <profile>
       <id>slow</id>
       <dependencies>
+        <dependency>
+          <groupId>io.hotpair</groupId>
+          <artifactId>hotpair-core-shaded</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
         <dependency>
           <groupId>positions</groupId>
           <artifactId>positions</artifactId>
@@ -283,6 +296,16 @@
                       <groupId>org.agrona</groupId>
                       <artifactId>agrona</artifactId>
                       <version>1.23.1</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.aeron</groupId>
+                      <artifactId>aeron-all</artifactId>
+                      <version>1.47.4</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.aeron</groupId>
+                      <artifactId>aeron-all</artifactId>
+                      <version>1.49.3</version>
                     </artifactItem>
                     <artifactItem>
                       <groupId>io.aeron</groupId>

@@ -45,6 +45,8 @@ public final class Application implements ReplicatedService {
         case "node" -> node(0).close();
         case "watchdog" -> watchdog().close();
         case "client" -> ClientDriver.launch(Settings.defaults(), System.out::println).close();
+        case "sender" -> sendOnce();
+        case "cluster" -> serve();
         default -> failOver();
       }
     } catch (RuntimeException e) {
@@ -61,6 +63,19 @@ public final class Application implements ReplicatedService {
   private static Replica node(int id) {
     Settings own = Settings.defaults().with(Setting.DIR, "node-" + id).with(Setting.NODE_ID, id);
     return Replica.launch(new ReplicaContext().settings(own).serviceFactory(Application::new));
+  }
+
+  private static void serve() throws InterruptedException {
+    watchdog();
+    node(0);
+    node(1);
+    Thread.currentThread().join(); // until it is killed
+  }
+
+  private static void sendOnce() {
+    try (AsyncClient client = AsyncClient.connect(Settings.defaults())) {
+      System.out.println("counted " + send(client));
+    }
   }
 
   private static void failOver() throws InterruptedException {

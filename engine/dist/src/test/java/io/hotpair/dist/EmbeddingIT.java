@@ -6,22 +6,28 @@ import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.example.embedding.AeronApplication;
 import com.example.embedding.Application;
 import io.hotpair.engine.process.FreePorts;
+import io.hotpair.testing.Processes;
 import io.hotpair.testing.Program;
 import io.hotpair.testing.TestFiles;
 import io.hotpair.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import javax.tools.ToolProvider;
@@ -41,14 +47,22 @@ class EmbeddingIT {
   /** The whole output of a failover, so no warning of the JVM goes unnoticed. */
   private static final String COUNTED = "counted 200\n";
 
+  /** The libraries that in-process.md lets a pure client exclude. */
+  private static final String OF_CHRONICLE =
+      "(chronicle|affinity|posix|compiler|commons-cli|asm|jffi|jnr|jna-platform)-.*";
+
+  /** The dependencies of hotpair-core-shaded, and a binding for SLF4J. */
+  private static final String OF_SHADED = OF_CHRONICLE + "|(disruptor|HdrHistogram|jna|slf4j)-.*";
+
   @TempDir private Path directory;
+  private final int portBase = FreePorts.findBase();
 
   private Program java(Path java, Object... words) {
     return Program.of(
             java,
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
-            "-Dhotpair.port.base=" + FreePorts.findBase(),
+            "-Dhotpair.port.base=" + portBase,
             "-Dhotpair.idle=wait",
             "-Dhotpair.warm.up=off",
             "-Dhotpair.patience.floor.us=" + TestTimeouts.FAILURE_DETECTION_US,
@@ -92,6 +106,65 @@ class EmbeddingIT {
   @Test
   void shouldStartAWatchdogWithLibrariesThatOnlyANodeCannotUse() {
     assertEquals("", with("disruptor-2.10.4 chronicle-wire-2.24ea14", "watchdog").expect(0));
+  }
+
+  private static String libraries(Predicate<String> isWanted) {
+    return TestFiles.list(LIB)
+        .filter(jar -> isWanted.test(jar.getFileName().toString()))
+        .map(Path::toString)
+        .collect(Collectors.joining(":"));
+  }
+
+  private static Path shadedJar() {
+    return TestFiles.list(HOME.resolve("engine/shaded/target"))
+        .filter(jar -> jar.getFileName().toString().matches("hotpair-core-shaded-[0-9.]+\\.jar"))
+        .max(Comparator.comparing(jar -> jar.toFile().lastModified()))
+        .orElseThrow();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.47.4, true", "1.47.4, false", "1.49.3, true", "1.49.3, false"})
+  void shouldFailOverBesideTheApplicationsOwnAeron(String version, boolean isFirst) {
+    Path aeron = TARGET.resolve("other-versions/aeron-all-" + version + ".jar");
+    String classPath =
+        String.join(
+            ":",
+            isFirst ? aeron + ":" + shadedJar() : shadedJar() + ":" + aeron,
+            libraries(name -> name.matches(OF_SHADED)),
+            TARGET.resolve("test-classes").toString());
+    int port = portBase + 99;
+    assertEquals(
+        COUNTED + "Aeron " + version + "\n",
+        java(JAVA, OPTIONS, "-cp", classPath, AeronApplication.class.getName(), port).expect(0));
+  }
+
+  @Test
+  void shouldHaveNoRelocatedTypeInThePublicApi() throws IOException {
+    List<String> arguments = new ArrayList<>(List.of("-protected", "-cp", shadedJar().toString()));
+    try (ZipFile jar = new ZipFile(shadedJar().toFile())) {
+      List<String> classes =
+          jar.stream().map(ZipEntry::getName).filter(name -> name.endsWith(".class")).toList();
+      assertEquals(List.of(), classes.stream().filter(n -> !n.startsWith("io/hotpair/")).toList());
+      classes.stream()
+          .filter(name -> name.matches("io/hotpair/engine/(?!kernel/|internal/).*"))
+          .forEach(name -> arguments.add(name.replace(".class", "")));
+    }
+    String listing = Program.of(JAVA.resolveSibling("javap"), arguments).expect(0);
+    List<String> publicTypes =
+        Stream.of(listing.split("Compiled from .*\n")).filter(t -> t.startsWith("public")).toList();
+    assertContains(String.join("", publicTypes), "ReplicatedService", "org.agrona.DirectBuffer");
+    assertEquals(List.of(), publicTypes.stream().filter(type -> type.contains("shaded")).toList());
+  }
+
+  @Test
+  void shouldServeAClientThatLacksChronicle() throws IOException {
+    String classPath =
+        libraries(name -> !name.matches(OF_CHRONICLE)) + ":" + TARGET.resolve("test-classes");
+    try (Processes cluster = new Processes(directory)) {
+      cluster.start("cluster", with("disruptor-3.4.4", "cluster"));
+      assertEquals(
+          "counted 100\n", java(JAVA, OPTIONS, "-cp", classPath, MAIN, "sender").expect(0));
+    }
   }
 
   @Test

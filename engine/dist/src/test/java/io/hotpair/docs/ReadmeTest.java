@@ -119,13 +119,14 @@ class ReadmeTest {
             CLASS,
             name ->
                 classes.contains(name)
-                    || isOfJava(name)
+                    || Stream.of("java.util.", "org.agrona.", "org.agrona.concurrent.")
+                        .anyMatch(library -> exists(library + name))
                     || alerts.contains("alert: " + name + "\n")));
   }
 
-  private static boolean isOfJava(String name) {
+  private static boolean exists(String name) {
     try {
-      Class.forName("java.util." + name);
+      Class.forName(name);
       return true;
     } catch (ClassNotFoundException e) {
       return false;
