@@ -231,6 +231,14 @@ groups:
         annotations:
           summary: "{{ or $labels.exported_cluster $labels.cluster }}: the nodes' clocks differ"
           action: Run 'hotpair status' on a node's host for the offset, and check the hosts' time daemons.
+      - alert: HotpairTimeAhead
+        expr: group by (cluster, exported_cluster) (hotpair_notice{code="CLUSTER_TIME_AHEAD"})
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ or $labels.exported_cluster $labels.cluster }}: the cluster's time is ahead of the clocks, so timestamps are wrong and timers fire early"
+          action: Check the hosts' time source. Run 'hotpair status' on a node's host to see the lead, and when it ends.
+          page: docs/paged/time-ahead.md
       - alert: HotpairLogLinesDropped
         expr: increase(hotpair_log_dropped_lines_total[10m]) > 0
         labels: {severity: ticket}

@@ -1,9 +1,12 @@
 package io.hotpair.transport.channel;
 
+import io.aeron.driver.media.NetworkUtil;
 import io.hotpair.transport.TransportException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.net.StandardProtocolFamily;
 import java.net.UnknownHostException;
 import java.nio.channels.DatagramChannel;
@@ -56,11 +59,21 @@ public final class LocalAddresses {
   /**
    * Returns the address at which a client asks for its answers. With unicast, the default of
    * 127.0.0.1 gives way to the source address of the route to the nodes. A client on a node's host
-   * would otherwise work until that node fails.
+   * would otherwise work until that node fails. A subnet stands for this host's address in it.
    *
-   * @throws TransportException if that address is needed, but no node has a route yet.
+   * @throws TransportException if the host has no such address, or no node has a route yet.
    */
   public static String forAnswers(Topology topology, String configured) {
+    if (isSubnet(configured)) {
+      return inSubnet(configured)
+          .map(InetAddress::getHostAddress)
+          .orElseThrow(
+              () ->
+                  new TransportException(
+                      "this host has no address in "
+                          + configured
+                          + ". Set hotpair.interface to one of its addresses or subnets"));
+    }
     if (topology.mode() != Topology.Mode.UNICAST || !configured.equals(LOOPBACK)) {
       return configured;
     }
@@ -79,6 +92,45 @@ public final class LocalAddresses {
         .map(InetAddress::getHostAddress)
         .findFirst()
         .orElse(configured);
+  }
+
+  private static boolean isSubnet(String text) {
+    return text.matches("[^/]+/[0-9]{1,3}");
+  }
+
+  /** Returns this host's address in a subnet such as 10.0.0.0/24. Other text has no result. */
+  public static Optional<InetAddress> inSubnet(String subnet) {
+    if (!isSubnet(subnet)) {
+      return Optional.empty();
+    }
+    int slash = subnet.indexOf('/');
+    int prefixLength = Integer.parseInt(subnet.substring(slash + 1));
+    try {
+      InetAddress network = InetAddress.getByName(subnet.substring(0, slash));
+      for (NetworkInterface device : NetworkUtil.filterBySubnet(network, prefixLength)) {
+        if (device.isUp()) { // as in Aeron's choice for multicast
+          return device
+              .inetAddresses()
+              .filter(
+                  own ->
+                      NetworkUtil.isMatchWithPrefix(
+                          own.getAddress(), network.getAddress(), prefixLength))
+              .findFirst();
+        }
+      }
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the interface that has an address now, even if it is down. */
+  public static Optional<NetworkInterface> interfaceOf(InetAddress address) {
+    try {
+      return Optional.ofNullable(NetworkInterface.getByInetAddress(address));
+    } catch (SocketException e) {
+      return Optional.empty(); // an interface has vanished during the search
+    }
   }
 
   private static Optional<InetAddress> sourceOfRoute(String host, int port) {

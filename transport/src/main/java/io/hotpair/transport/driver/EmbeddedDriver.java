@@ -9,6 +9,7 @@ import io.hotpair.transport.channel.DriverSettings;
 import io.hotpair.transport.channel.HostNames;
 import io.hotpair.transport.memory.BufferNeed;
 import io.hotpair.transport.memory.ClientCapacity;
+import io.hotpair.transport.memory.MemoryLimit;
 import io.hotpair.transport.memory.SharedMemory;
 import io.hotpair.transport.memory.StreamBudget;
 import io.hotpair.transport.socket.Bursts;
@@ -16,12 +17,14 @@ import io.hotpair.transport.socket.DecliningPorts;
 import io.hotpair.transport.socket.Gate;
 import io.hotpair.transport.socket.IdleSignals;
 import io.hotpair.transport.socket.ImageAdmission;
+import io.hotpair.transport.socket.InterfaceWatch;
 import io.hotpair.transport.socket.PathWarnings;
 import io.hotpair.transport.socket.ReadySockets;
 import io.hotpair.transport.socket.ReceiveEndpoint;
 import io.hotpair.transport.socket.SendEndpoint;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.function.IntSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.EpochClock;
@@ -36,7 +39,8 @@ final class EmbeddedDriver implements AutoCloseable {
   private final MediaDriver driver;
   private final DirectoryRepair repair;
   private final TurnClock turnClock = new TurnClock();
-  private final Bursts bursts = new Bursts();
+  private final Bursts bursts;
+  private final InterfaceWatch interfaces;
   private final DecliningPorts declining = new DecliningPorts();
   private final SteadyInvoker invoker;
 
@@ -46,12 +50,14 @@ final class EmbeddedDriver implements AutoCloseable {
     ApplicationProperties.warn(context.errorHandler, context.baseDirectory != null);
     Path base =
         Objects.requireNonNullElseGet(context.baseDirectory, ApplicationProperties::baseDirectory);
+    bursts = new Bursts(context.hasOffloads);
+    interfaces = new InterfaceWatch(context.errorHandler);
     directory = DriverDirectory.claim(base, context.name);
     try {
       context.checkMemory(directory.path().getParent());
       clock = new SteadyEpochClock(context.systemClock.time());
       int counters = DriverSettings.countersLength(context.clients, directory.path().getParent());
-      SharedMemory memory = new SharedMemory(directory.path());
+      SharedMemory memory = new SharedMemory(directory.path(), limitOf(context));
       BufferNeed need = context.bufferNeed;
       BufferNeed.Reserves reserves = need == null ? null : need.reserves(counters);
       budget = reserves == null ? null : new StreamBudget(reserves, memory, System::nanoTime);
@@ -75,6 +81,13 @@ final class EmbeddedDriver implements AutoCloseable {
     }
   }
 
+  /** Only clients can make a driver's buffers grow without a bound. */
+  private MemoryLimit limitOf(MediaDriverContext context) {
+    return context.clients > 0 && MemoryLimit.countsFilesIn(directory.path().getParent())
+        ? MemoryLimit.of(Path.of("/"))
+        : MemoryLimit.NONE;
+  }
+
   private MediaDriver launch(
       MediaDriverContext context, int countersLength, DriverKeys keys, ReadySockets sockets) {
     ImageAdmission images = budget == null ? null : new ImageAdmission(budget);
@@ -82,12 +95,21 @@ final class EmbeddedDriver implements AutoCloseable {
     PathWarnings warnings = new PathWarnings(context.errorHandler, System::nanoTime);
     var policy =
         new ReceiveEndpoint.Policy(
-            keys.newGate(), keys.speakers(), room, images, warnings, declining);
+            keys.newGate(),
+            keys.speakers(),
+            room,
+            images,
+            warnings,
+            declining,
+            interfaces,
+            context.hasOffloads);
     var names =
         new HostNames(context.hostLookup, HostNames.LOOKUP_INTERVAL_NS, context.errorHandler);
-    names.onEachCycle(repair::poll);
     if (context.threadingMode == ThreadingMode.INVOKER) {
+      names.onEachCycle(this::onInvokedCycle);
       names.surviveInterrupts();
+    } else {
+      names.onEachCycle(repair::poll);
     }
     MediaDriver.Context driverContext =
         DriverSettings.apply(ApplicationProperties.shield(new MediaDriver.Context()))
@@ -105,7 +127,8 @@ final class EmbeddedDriver implements AutoCloseable {
                     new ReceiveEndpoint(channel, dispatcher, status, settings, policy, sockets))
             .sendChannelEndpointSupplier(
                 (channel, status, settings) ->
-                    new SendEndpoint(channel, status, settings, senders, sockets, bursts, warnings))
+                    new SendEndpoint(
+                        channel, status, settings, senders, sockets, bursts, warnings, interfaces))
             .threadingMode(context.threadingMode)
             .conductorIdleStrategy(context.idleStrategy.get())
             .senderIdleStrategy(context.idleStrategy.get())
@@ -119,7 +142,7 @@ final class EmbeddedDriver implements AutoCloseable {
     }
     try {
       return MediaDriver.launch(
-          bursts.afterEachCycle(
+          afterEachCycle(
               IdleSignals.configureTimeouts(context.driverAdjustment.apply(driverContext))));
     } catch (Exception e) { // Aeron throws checked exceptions without declaring them
       throw new TransportException(
@@ -130,6 +153,24 @@ final class EmbeddedDriver implements AutoCloseable {
               + "; check that the directory can be written and has room",
           e);
     }
+  }
+
+  private void onInvokedCycle() {
+    repair.poll();
+    interfaces.senders().poll();
+    interfaces.receivers().poll();
+  }
+
+  /** Adds Hotpair's work to the threads of a driver that has its own. */
+  private MediaDriver.Context afterEachCycle(MediaDriver.Context driver) {
+    IntSupplier sender = () -> bursts.send() + interfaces.senders().poll();
+    IntSupplier receiver = interfaces.receivers()::poll;
+    IntSupplier both = () -> sender.getAsInt() + receiver.getAsInt();
+    return driver
+        .senderIdleStrategy(new AfterEachCycle(driver.senderIdleStrategy(), sender))
+        .receiverIdleStrategy(new AfterEachCycle(driver.receiverIdleStrategy(), receiver))
+        .sharedNetworkIdleStrategy(new AfterEachCycle(driver.sharedNetworkIdleStrategy(), both))
+        .sharedIdleStrategy(new AfterEachCycle(driver.sharedIdleStrategy(), both));
   }
 
   AeronClient connect(MediaDriverContext context) {
@@ -153,6 +194,10 @@ final class EmbeddedDriver implements AutoCloseable {
         () -> sent.getPlain() + received.getPlain());
   }
 
+  long burstsSent() {
+    return bursts.sent();
+  }
+
   DecliningPorts declining() {
     return declining;
   }
@@ -163,6 +208,6 @@ final class EmbeddedDriver implements AutoCloseable {
 
   @Override
   public void close() {
-    CloseHelper.quietCloseAll(repair, driver, directory);
+    CloseHelper.quietCloseAll(interfaces, repair, driver, directory);
   }
 }

@@ -38,6 +38,7 @@ public final class MediaDriverContext {
   ErrorHandler errorHandler;
   BufferNeed bufferNeed;
   boolean clientInvoker = true;
+  boolean hasOffloads = true;
   int clients;
 
   /** Null without keys. */
@@ -167,6 +168,12 @@ public final class MediaDriverContext {
    */
   public MediaDriverContext clientInvoker(boolean value) {
     clientInvoker = value;
+    return this;
+  }
+
+  /** Sets whether the embedded driver may use the kernel's UDP offloads. The default is true. */
+  public MediaDriverContext offloads(boolean value) {
+    hasOffloads = value;
     return this;
   }
 

@@ -2,6 +2,7 @@ package io.hotpair.transport.driver;
 
 import io.aeron.Aeron;
 import io.aeron.driver.ThreadingMode;
+import io.aeron.driver.status.SystemCounterDescriptor;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.frame.FrameRejections;
 import io.hotpair.transport.keys.KeyRing;
@@ -193,6 +194,25 @@ public final class MediaDriverLauncher implements AutoCloseable {
    */
   public FrameRejections rejectedDatagrams() {
     return keys.rejectedDatagrams();
+  }
+
+  /** Returns how often this process has asked for lost datagrams. Thread-safe. */
+  public long naksSent() {
+    return count(SystemCounterDescriptor.NAK_MESSAGES_SENT);
+  }
+
+  /** Returns how often this process was asked for lost datagrams. Thread-safe. */
+  public long naksReceived() {
+    return count(SystemCounterDescriptor.NAK_MESSAGES_RECEIVED);
+  }
+
+  private long count(SystemCounterDescriptor counter) {
+    return aeron().isClosed() ? 0 : aeron().countersReader().getCounterValue(counter.id());
+  }
+
+  /** Returns how many bursts of several datagrams the embedded driver has sent. Thread-safe. */
+  public long burstsSent() {
+    return embedded == null ? 0 : embedded.burstsSent();
   }
 
   /**

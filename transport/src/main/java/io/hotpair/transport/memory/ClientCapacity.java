@@ -53,6 +53,10 @@ public final class ClientCapacity {
    */
   private static final long RESTART_NS = TimeUnit.SECONDS.toNanos(5);
 
+  private static final String LIMIT_LACK =
+      "its memory limit is nearly reached, because the clients' shared memory counts towards it."
+          + " Raise the limit of its container or unit, or close unused clients";
+
   private final ErrorHandler events;
   private final EpochClock clock;
 
@@ -129,7 +133,10 @@ public final class ClientCapacity {
    * Returns why no further client can be served and how to fix that, or null if there is capacity.
    */
   public String lack() {
-    return budget != null && budget.isFull() ? memoryLack : lack;
+    if (budget == null || !budget.isFull()) {
+      return lack;
+    }
+    return memory.isLimited() ? LIMIT_LACK : memoryLack;
   }
 
   /**

@@ -18,6 +18,8 @@ public final class SharedMemory implements StreamBudget.Memory {
 
   private final File directory;
   private final File base;
+  private final MemoryLimit limit;
+  private volatile boolean isLimited;
 
   /** What files without a claim took at startup. Later, they cannot be told from the buffers. */
   private volatile long foreignBytes;
@@ -26,6 +28,12 @@ public final class SharedMemory implements StreamBudget.Memory {
 
   /** Call this before the driver creates its directory. */
   public SharedMemory(Path driverDirectory) {
+    this(driverDirectory, MemoryLimit.NONE);
+  }
+
+  /** Like {@link #SharedMemory(Path)}, for a process whose buffers count towards a limit. */
+  public SharedMemory(Path driverDirectory, MemoryLimit limit) {
+    this.limit = limit;
     directory = driverDirectory.toFile();
     base = directory.getParentFile();
     foreignBytes = Math.max(0, base.getTotalSpace() - free() - claimedByOthers());
@@ -36,7 +44,16 @@ public final class SharedMemory implements StreamBudget.Memory {
     long total = base.getTotalSpace();
     long foreign = Math.min(foreignBytes, total - free());
     foreignBytes = foreign;
-    return total - foreign;
+    long room = limit.room();
+    // The other drivers of the host have limits of their own.
+    long allowed = room < total ? room + claimedByOthers() : total;
+    isLimited = allowed < total - foreign;
+    return Math.min(allowed, total - foreign);
+  }
+
+  /** Returns whether the memory limit, and not the file system, has set the last capacity. */
+  boolean isLimited() {
+    return isLimited;
   }
 
   @Override

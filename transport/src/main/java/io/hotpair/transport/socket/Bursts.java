@@ -1,14 +1,13 @@
 package io.hotpair.transport.socket;
 
-import io.aeron.driver.MediaDriver;
 import io.aeron.driver.NetworkPublication;
 import io.hotpair.transport.TransportException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.util.ArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.LangUtil;
-import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -27,6 +26,13 @@ public final class Bursts {
 
   final Segments segments = new Segments();
   private final ArrayList<Burst> begun = new ArrayList<>();
+  private final AtomicLong total = new AtomicLong();
+  private final boolean areAllowed;
+
+  /** Without offloads, no stream begins a burst. */
+  public Bursts(boolean hasOffloads) {
+    areAllowed = hasOffloads;
+  }
 
   private static MethodHandle find(String name, MethodType type) {
     try {
@@ -55,12 +61,9 @@ public final class Bursts {
     }
   }
 
-  /** Makes a driver with its own threads call {@link #send}, and returns its context. */
-  public MediaDriver.Context afterEachCycle(MediaDriver.Context driver) {
-    return driver
-        .senderIdleStrategy(new Sending(driver.senderIdleStrategy()))
-        .sharedNetworkIdleStrategy(new Sending(driver.sharedNetworkIdleStrategy()))
-        .sharedIdleStrategy(new Sending(driver.sharedIdleStrategy()));
+  /** Returns whether a stream may begin a burst. */
+  boolean areAllowed() {
+    return areAllowed && UdpCalls.areAvailable();
   }
 
   void onBegun(Burst burst) {
@@ -81,6 +84,7 @@ public final class Bursts {
       Burst burst = begun.get(i);
       burst.fill();
       if (burst.stream.send(burst)) {
+        total.setRelease(total.getPlain() + (burst.count() > 1 ? 1 : 0));
         burst.clear();
         begun.remove(i);
         sent++;
@@ -91,27 +95,8 @@ public final class Bursts {
     return sent;
   }
 
-  /** An agent's runner calls its idle strategy after every duty cycle. */
-  private final class Sending implements IdleStrategy {
-    private final IdleStrategy idle;
-
-    Sending(IdleStrategy idle) {
-      this.idle = idle;
-    }
-
-    @Override
-    public void idle(int workCount) {
-      idle.idle(workCount + send());
-    }
-
-    @Override
-    public void idle() {
-      idle(0);
-    }
-
-    @Override
-    public void reset() {
-      idle.reset();
-    }
+  /** Returns how many bursts of several datagrams were sent so far. Thread-safe. */
+  public long sent() {
+    return total.getAcquire();
   }
 }

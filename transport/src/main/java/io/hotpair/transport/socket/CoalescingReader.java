@@ -71,9 +71,13 @@ final class CoalescingReader {
    */
   static @Nullable CoalescingReader open(DatagramChannel channel) {
     int descriptor = UdpCalls.descriptorOf(channel);
-    return UdpCalls.setOption(descriptor, UdpCalls.UDP_GRO, new int[] {1})
-        ? new CoalescingReader(channel, descriptor)
-        : null;
+    if (UdpCalls.setOption(descriptor, UdpCalls.UDP_GRO, new int[] {1})) {
+      return new CoalescingReader(channel, descriptor);
+    }
+    // OpenOnload sets the option, and then fails the call. Other readers would get merged
+    // datagrams.
+    UdpCalls.setOption(descriptor, UdpCalls.UDP_GRO, new int[] {0});
+    return null;
   }
 
   /**

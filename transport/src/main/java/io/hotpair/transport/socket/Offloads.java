@@ -33,6 +33,17 @@ public final class Offloads {
     return UdpCalls.areAvailable();
   }
 
+  /**
+   * Sends datagrams of one length in one call, as a node does.
+   *
+   * @throws IOException also if the kernel, the device or the route refuses the offload.
+   */
+  public static void send(
+      DatagramChannel from, ByteBuffer datagrams, int length, InetSocketAddress to)
+      throws IOException {
+    new SendingSocket(from).send(datagrams, length, to);
+  }
+
   /** Sends a burst over loopback. The kernel cuts bursts itself for a network card that cannot. */
   public static Result test(int mtuLength) throws IOException {
     if (!areLinked()) {
@@ -47,7 +58,7 @@ public final class Offloads {
       int length = Math.min(mtuLength, Segments.MAX_LENGTH / DATAGRAMS);
       ByteBuffer bytes = ByteBuffer.allocateDirect(DATAGRAMS * length);
       try {
-        new SendingSocket(from).send(bytes, length, (InetSocketAddress) to.getLocalAddress());
+        send(from, bytes, length, (InetSocketAddress) to.getLocalAddress());
       } catch (IOException refused) {
         return Result.NO_SEGMENTATION;
       }

@@ -2,6 +2,7 @@ package io.hotpair.transport.socket;
 
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.media.DataTransportPoller;
 import io.aeron.driver.media.ImageConnection;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
@@ -17,6 +18,8 @@ import io.hotpair.transport.memory.ClientCapacity;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -48,7 +51,9 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
       ClientCapacity room,
       ImageAdmission images,
       PathWarnings warnings,
-      DecliningPorts declining) {}
+      DecliningPorts declining,
+      InterfaceWatch watch,
+      boolean hasOffloads) {}
 
   private enum Insertion {
     STORED,
@@ -80,6 +85,11 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
   private final PathWarnings warnings;
   private final NanoClock clock;
   private final ReadySocket socket;
+  private final boolean hasOffloads;
+  private final InterfaceWatch.Side watched;
+
+  /** Null for unicast. */
+  private final GroupSocket group;
 
   private final IdleSignals signals;
   private final DeclinedStreams declined;
@@ -109,6 +119,12 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
       Policy policy,
       ReadySockets sockets) {
     super(channel, dispatcher, status, context);
+    hasOffloads = policy.hasOffloads();
+    watched = policy.watch().receivers();
+    group =
+        channel.isMulticast()
+            ? new GroupSocket(this, this::replace, channel.remoteData(), null)
+            : null;
     gate = policy.gate();
     room = policy.room();
     images = policy.images();
@@ -127,12 +143,31 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
   @Override
   public void openDatagramChannel(AtomicCounter status) {
     super.openDatagramChannel(status);
-    reader = CoalescingReader.open(receiveDatagramChannel());
-    socket.onOpen(receiveDatagramChannel());
+    onOpen();
+    if (group != null) {
+      watched.add(group);
+    }
+  }
+
+  private void onOpen() {
+    reader = hasOffloads ? CoalescingReader.open(receiveDatagramChannel) : null;
+    socket.onOpen(receiveDatagramChannel);
+  }
+
+  private void replace(DatagramChannel forData, DatagramChannel forReports) {
+    DataTransportPoller poller = InterfaceWatch.receiversPoller(context);
+    poller.cancelRead(this, this);
+    socket.onClose();
+    CloseHelper.quietClose(receiveDatagramChannel);
+    receiveDatagramChannel = forData;
+    sendDatagramChannel = forReports;
+    onOpen();
+    poller.registerForRead(this, this, 0);
   }
 
   @Override
   public void close() {
+    watched.remove(group);
     socket.onClose();
     super.close();
   }

@@ -5,6 +5,7 @@ import io.aeron.CommonContext;
 import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.NetworkPublication;
+import io.aeron.driver.media.ControlTransportPoller;
 import io.aeron.driver.media.NetworkUtil;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
@@ -22,6 +23,8 @@ import io.hotpair.transport.keys.KnownClient;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import org.agrona.CloseHelper;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
@@ -45,6 +48,10 @@ public final class SendEndpoint extends SendChannelEndpoint {
   private final Bursts bursts;
   private final AtomicCounter bytesSent;
   private final ReadySocket socket;
+  private final InterfaceWatch.Side watched;
+
+  /** Null for unicast. */
+  private final GroupSocket group;
 
   /** The client that this socket sends to, if that client has its own key. Otherwise null. */
   private final String clientName;
@@ -87,8 +94,14 @@ public final class SendEndpoint extends SendChannelEndpoint {
       Gate gate,
       ReadySockets sockets,
       Bursts bursts,
-      PathWarnings warnings) {
+      PathWarnings warnings,
+      InterfaceWatch watch) {
     super(channel, status, context);
+    watched = watch.senders();
+    group =
+        channel.isMulticast()
+            ? new GroupSocket(this, this::replace, channel.remoteControl(), connectAddress)
+            : null;
     this.gate = gate;
     this.bursts = bursts;
     bytesSent = context.systemCounters().get(SystemCounterDescriptor.BYTES_SENT);
@@ -112,12 +125,31 @@ public final class SendEndpoint extends SendChannelEndpoint {
   @Override
   public void openDatagramChannel(AtomicCounter status) {
     super.openDatagramChannel(status);
-    socket.onOpen(receiveDatagramChannel());
+    onOpen();
+    if (group != null) {
+      watched.add(group);
+    }
+  }
+
+  private void onOpen() {
+    socket.onOpen(receiveDatagramChannel);
     sending.onOpen(sendDatagramChannel);
+  }
+
+  private void replace(DatagramChannel forReports, DatagramChannel forData) {
+    ControlTransportPoller poller = InterfaceWatch.sendersPoller(context);
+    poller.cancelRead(this);
+    socket.onClose();
+    CloseHelper.quietCloseAll(receiveDatagramChannel, sendDatagramChannel);
+    receiveDatagramChannel = forReports;
+    sendDatagramChannel = forData;
+    onOpen();
+    poller.registerForRead(this);
   }
 
   @Override
   public void close() {
+    watched.remove(group);
     socket.onClose();
     super.close();
     sending.onClose();
@@ -204,7 +236,7 @@ public final class SendEndpoint extends SendChannelEndpoint {
     if (streamIdOf(frame) == StreamKind.CONTROL.streamId()
         || !stream.burst.beginsWith(frame, nowNs)
         || !destinations.takeBursts(nowNs)
-        || !UdpCalls.areAvailable()) {
+        || !bursts.areAllowed()) {
       return null;
     }
     bursts.onBegun(stream.burst);

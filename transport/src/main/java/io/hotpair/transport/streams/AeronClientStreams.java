@@ -7,6 +7,7 @@ import io.hotpair.transport.TransportException;
 import io.hotpair.transport.channel.ChannelSpec;
 import io.hotpair.transport.channel.Channels;
 import io.hotpair.transport.channel.DriverSettings;
+import io.hotpair.transport.channel.SocketsReopenedEvent;
 import io.hotpair.transport.channel.Topology;
 import io.hotpair.transport.driver.Uninterrupted;
 import io.hotpair.transport.frame.ClusterId;
@@ -21,24 +22,32 @@ import java.util.concurrent.TimeoutException;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentInvoker;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Owns the Aeron publications and the subscription of one or more clients. Not thread-safe. */
 @NullMarked
 final class AeronClientStreams implements ClientStreams {
   private static final long RESOLVE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
   private static final long MIN_FREE_BYTES = 96 << 20;
+  private static final String UDP = "aeron:udp?endpoint=";
 
+  private final Aeron aeron;
   private final Opener opener;
   private final Channels channels;
   private final ErrorHandler errorHandler;
-  private final Subscription subscription;
-  private final String responseChannel;
+  private final int responseStreamId;
+
+  /** Null if the address cannot change. A link shares its address with its node (I1). */
+  private final @Nullable AnswerAddress address;
+
+  private Subscription subscription;
+  private volatile String responseChannel;
   private final Outbound ingress;
   private final Map<Integer, Outbound> observers = new HashMap<>();
 
-  /** A publication that is replaced if a client needs longer terms. */
+  /** A publication that is replaced if a client needs longer terms, or has a new address. */
   private final class Outbound {
-    private final ChannelSpec spec;
+    private ChannelSpec spec;
     private ExclusivePublication publication;
 
     Outbound(ChannelSpec spec) {
@@ -48,16 +57,16 @@ final class AeronClientStreams implements ClientStreams {
 
     void carry(int length) {
       if (DriverSettings.termLength(length) > publication.termBufferLength()) {
-        ExclusivePublication former = publication;
-        publication = Uninterrupted.call(() -> replace(former, spec.carrying(length)));
+        spec = spec.carrying(length);
+        publication = Uninterrupted.call(this::openNext);
       }
     }
-  }
 
-  private ExclusivePublication replace(ExclusivePublication former, ChannelSpec spec) {
-    ExclusivePublication next = opener.publication(spec);
-    former.close();
-    return next;
+    private ExclusivePublication openNext() {
+      ExclusivePublication next = opener.publication(spec);
+      opener.close(publication);
+      return next;
+    }
   }
 
   /** Opens the streams, and blocks briefly. */
@@ -67,6 +76,9 @@ final class AeronClientStreams implements ClientStreams {
       String responseHost,
       Reassembly reassembly,
       SharedStreams.Users users) {
+    this.aeron = aeron;
+    boolean isFixed = topology.mode() == Topology.Mode.IPC || users == SharedStreams.Users.LINK;
+    address = isFixed ? null : new AnswerAddress(topology, responseHost);
     opener = new Opener(aeron);
     channels = new Channels(topology);
     errorHandler = aeron.context().subscriberErrorHandler();
@@ -76,14 +88,12 @@ final class AeronClientStreams implements ClientStreams {
           users == SharedStreams.Users.MANY
               && topology.mode() != Topology.Mode.IPC
               && isMemoryAmple(aeron);
-      subscription =
-          opener.subscription(
-              isWide ? answers.withStreamId(DriverSettings.WIDE_ANSWER_STREAM) : answers,
-              reassembly);
+      responseStreamId = isWide ? DriverSettings.WIDE_ANSWER_STREAM : answers.streamId();
+      subscription = opener.subscription(answers.withStreamId(responseStreamId), reassembly);
       responseChannel =
           topology.mode() == Topology.Mode.IPC
               ? "aeron:ipc"
-              : "aeron:udp?endpoint=" + resolvedEndpoint(aeron, subscription);
+              : UDP + resolvedEndpoint(aeron, subscription);
       int shortTerms = DriverSettings.FOLLOWER_TERM_LENGTH;
       ingress =
           new Outbound(
@@ -142,13 +152,52 @@ final class AeronClientStreams implements ClientStreams {
 
   @Override
   public int responseStreamId() {
-    return subscription.streamId();
+    return responseStreamId;
   }
 
   @Override
   public int poll(Reassembly handler, int limit) {
     handler.tidy();
+    if (subscription.hasNoImages() && address != null && address.isLookDue()) {
+      address
+          .successorOf(responseChannel.substring(UDP.length()))
+          .ifPresent(host -> moveTo(host, handler));
+    }
     return subscription.controlledPoll(handler, limit);
+  }
+
+  /** Nodes send their status messages to where a stream has begun, so all streams begin again. */
+  private void moveTo(String host, Reassembly reassembly) {
+    try {
+      responseChannel = Uninterrupted.call(() -> reopen(host, reassembly));
+      report(
+          "This client's address has changed. It keeps its sessions, and now listens on "
+              + host
+              + ".");
+    } catch (TransportException e) {
+      report(
+          "This client's address has changed, but it " + e.getMessage() + ". It will try again.");
+    }
+  }
+
+  private String reopen(String host, Reassembly reassembly) {
+    ChannelSpec answers = channels.answerSubscription(host, 0).withStreamId(responseStreamId);
+    Subscription next = opener.subscription(answers, reassembly);
+    try {
+      String channel = UDP + resolvedEndpoint(aeron, next);
+      ingress.publication = ingress.openNext();
+      observers.values().forEach(observer -> observer.publication = observer.openNext());
+      opener.close(subscription);
+      subscription = next;
+      return channel;
+    } catch (TransportException e) {
+      opener.close(next);
+      throw e;
+    }
+  }
+
+  private void report(String text) {
+    aeron.context().errorHandler().onError(new SocketsReopenedEvent(text));
   }
 
   @Override

@@ -69,13 +69,13 @@ final class IngressSubscription implements AutoCloseable {
     } catch (RegistrationException e) {
       openingId = Aeron.NULL_VALUE;
       if (e.errorCode() != ErrorCode.RESOURCE_TEMPORARILY_UNAVAILABLE) {
-        throw Opener.refused("subscription", spec, e);
+        throw Opener.refused(Opener.SUBSCRIPTION, spec, e);
       }
       // A driver with its own threads may still be closing the previous socket. Try again.
       open();
       return false;
     } catch (AeronException e) {
-      throw Opener.refused("subscription", spec, e);
+      throw Opener.refused(Opener.SUBSCRIPTION, spec, e);
     }
     if (subscription == null) {
       return false;

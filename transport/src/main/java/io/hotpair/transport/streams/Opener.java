@@ -22,7 +22,7 @@ import org.agrona.CloseHelper;
  * call waits for the driver, so do not use this class on a hot path.
  */
 final class Opener {
-
+  static final String SUBSCRIPTION = "subscription";
   private static final String CHANNEL_ERROR = "channel error - ";
   private static final AvailableImageHandler NO_HANDLER = image -> {};
 
@@ -76,6 +76,11 @@ final class Opener {
             .toArray(Subscription[]::new));
   }
 
+  void close(AutoCloseable stream) {
+    opened.remove(stream);
+    CloseHelper.quietClose(stream);
+  }
+
   /** Closes everything that was opened so far. */
   void closeAll() {
     CloseHelper.quietCloseAll(opened);
@@ -90,7 +95,7 @@ final class Opener {
       opened.add(subscription);
       return subscription;
     } catch (AeronException | IllegalArgumentException e) {
-      throw refused("subscription", spec, e);
+      throw refused(SUBSCRIPTION, spec, e);
     }
   }
 
@@ -131,7 +136,7 @@ final class Opener {
             + ": "
             + reason
             + "; "
-            + adviceFor(reason),
+            + ChannelAdvice.of(spec.channel(), what.equals(SUBSCRIPTION)),
         cause);
   }
 
@@ -146,20 +151,5 @@ final class Opener {
     return begin >= 0 && end > begin
         ? message.substring(begin + CHANNEL_ERROR.length(), end)
         : message;
-  }
-
-  private static String adviceFor(String reason) {
-    if (reason.contains("already in use")) {
-      return "stop the process that uses the port, or choose another hotpair.port.base below the"
-          + " ephemeral ports (net.ipv4.ip_local_port_range)";
-    }
-    if (reason.contains("Cannot assign")) {
-      return "the address does not belong to this host: correct the host in the settings";
-    }
-    if (reason.contains("interface")) {
-      return "no network interface has the address: set hotpair.interface to an address of this"
-          + " host";
-    }
-    return "check the addresses and ports in the settings";
   }
 }

@@ -4,13 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.aeron.driver.MediaDriver;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -63,7 +61,7 @@ class BurstTest {
 
   @Test
   void shouldGiveAFullSocketsRoomToTheOldestBurst() {
-    Bursts bursts = new Bursts();
+    Bursts bursts = new Bursts(true);
     Burst busy = burstOf("busy");
     bursts.onBegun(busy);
     bursts.onBegun(burstOf("other"));
@@ -77,39 +75,6 @@ class BurstTest {
     }
 
     assertEquals(List.of("busy", "other"), sent);
-  }
-
-  @Test
-  void shouldCountBurstsAsWorkOfTheSenderThread() {
-    IdleStrategy idle =
-        new IdleStrategy() {
-          @Override
-          public void idle(int workCount) {
-            sent.add("work " + workCount);
-          }
-
-          @Override
-          public void idle() {
-            idle(0);
-          }
-
-          @Override
-          public void reset() {
-            sent.add("reset");
-          }
-        };
-    Bursts bursts = new Bursts();
-    IdleStrategy sending =
-        bursts
-            .afterEachCycle(new MediaDriver.Context().senderIdleStrategy(idle))
-            .senderIdleStrategy();
-    bursts.onBegun(burstOf("a"));
-    room = 1;
-
-    sending.idle();
-    sending.reset();
-
-    assertEquals(List.of("a", "work 1", "reset"), sent);
   }
 
   @Test

@@ -114,8 +114,8 @@ public enum Setting {
       "hotpair.interface",
       TEXT,
       "127.0.0.1",
-      "Address of the network interface to use. With the default, a unicast client takes the"
-          + " address from its route to the nodes.",
+      "Address of the network interface to use, or its subnet, such as 10.0.0.0/24. With the"
+          + " default, a unicast client takes the address from its route to the nodes.",
       "processes run on several hosts"),
   MULTICAST_GROUP(
       Task.NETWORK,
@@ -141,6 +141,13 @@ public enum Setting {
       "Maximum datagram size in bytes. 1408 fits any Ethernet frame, and 8192 fits a jumbo frame."
           + " If it is not set and all hosts are on loopback, it is 32768.",
       "the network supports jumbo frames, which carry more operations each"),
+  UDP_OFFLOADS(
+      Task.EXPERT,
+      "hotpair.udp.offloads",
+      FLAG,
+      "true",
+      "Whether this process lets the kernel send and receive several datagrams in one call.",
+      "a kernel-bypass library such as VMA, XLIO or OpenOnload is preloaded: set it to false"),
   AERON_DIR(
       Task.NETWORK,
       "hotpair.aeron.dir",

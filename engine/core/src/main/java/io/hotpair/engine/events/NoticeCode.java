@@ -465,6 +465,13 @@ public enum NoticeCode {
       "The hosts' clocks differ by more than 2 seconds, and no majority agrees.",
       "Timestamps follow the earlier clock, so they may be wrong and timers may fire late.",
       "Correct the clocks, and keep them synchronized with NTP. No restart is needed."),
+  CLUSTER_TIME_AHEAD(
+      "The replicated time is more than 2 seconds ahead of the hosts' clocks. Most clocks were"
+          + " ahead earlier, or are behind now.",
+      "Timestamps are in the future, and timers for a time of day fire early. The replicated time"
+          + " runs at 15/16 of normal speed until the clocks have caught up.",
+      "Check that the clocks are right now, and do not set them forward. Follow the runbook"
+          + " `paged/time-ahead.md`."),
   SETTING_IGNORED(
       "The settings contain a retired setting, or repeat a key.",
       "A retired setting is ignored. Only the last line of a repeated key counts.",

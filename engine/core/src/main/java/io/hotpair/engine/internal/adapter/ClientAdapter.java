@@ -52,13 +52,19 @@ final class ClientAdapter implements IngressHandler {
 
   @Override
   public boolean onSessionOpen(long sessionId, int streamId, String channel, String wantedName) {
-    return isInactive()
-        || unserved.rejects(sessionId, streamId, channel, wantedName, clock.nanoTime())
-        || node.ingress().onSessionOpen(sessionId, streamId, channel);
+    if (isInactive()
+        || unserved.rejects(sessionId, streamId, channel, wantedName, clock.nanoTime())) {
+      return true;
+    }
+    node.intake().onAddress(sessionId, streamId, channel);
+    return node.ingress().onSessionOpen(sessionId, streamId, channel);
   }
 
   @Override
   public boolean onSessionCheck(long sessionId, int streamId, String channel) {
+    if (!unserved.isWaiting()) {
+      node.intake().onAddress(sessionId, streamId, channel);
+    }
     // A node that lags or is partitioned may not have the record that opened the session.
     boolean isCurrent = node.sharedRole().isAnswering() && !node.sharedRole().isMemberSilent();
     if (isCurrent && !isIgnored(sessionId) && !node.ingress().noteAlive(sessionId)) {

@@ -58,6 +58,12 @@ final class ObserverIngress implements IngressHandler {
   }
 
   @Override
+  public boolean onSessionCheck(long sessionId, int responseStreamId, String responseChannel) {
+    node.intake().onAddress(sessionId, responseStreamId, responseChannel);
+    return true;
+  }
+
+  @Override
   public boolean onOffer(
       long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
     return true;

@@ -57,6 +57,11 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
   private IngressPublisher observer;
   private boolean isBatching;
 
+  /** The session's response channel in the replicated state, or null before the first request. */
+  private @Nullable String openedAt;
+
+  private long openedId;
+
   /** Creates the port of a subscriber. */
   public ClientWire(
       String clusterName,
@@ -242,6 +247,10 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
   @Override
   public void openSession(long id) {
     streams.receiveFor(id);
+    if (id != openedId) {
+      openedId = id;
+      openedAt = streams.responseChannel();
+    }
     streams
         .ingress()
         .sessionOpen(id, streams.responseStreamId(), streams.responseChannel(), clusterName);
@@ -255,6 +264,13 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
   @Override
   public void keepAlive(long id) {
     streams.ingress().keepAlive(id);
+    // Only a node's memory has a session's new address, so a node that returns must learn it (N6).
+    if (id == openedId && !streams.responseChannel().equals(openedAt)) {
+      check(id);
+      if (observer != null) {
+        observer.sessionCheck(id, streams.responseStreamId(), streams.responseChannel());
+      }
+    }
   }
 
   @Override

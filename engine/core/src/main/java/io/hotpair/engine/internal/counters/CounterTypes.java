@@ -20,5 +20,8 @@ public final class CounterTypes {
   /** The first type id of a node's counters for another node. */
   public static final int PEER = 2_400;
 
+  /** The first type id of a process's counters for its media driver. */
+  public static final int NETWORK = 2_500;
+
   private CounterTypes() {}
 }

@@ -20,6 +20,8 @@ public final class NodeCounters implements AutoCloseable {
   private final Counter committed;
   private final Counter applied;
   private final Counter watchdogSilentNs;
+  private final Counter timeAheadNs;
+  private final NetworkCounters network;
   private final Counter firstSequence;
   private final Counter firstOutput;
   private final Counter snapshotSequence;
@@ -99,6 +101,8 @@ public final class NodeCounters implements AutoCloseable {
     stalledNs =
         counters.add(type + 29, CounterName.STALLED_NS, "of a duty thread; 0: none is stalled");
     taskStalledNs = counters.add(type + 30, CounterName.TASK_STALLED_NS, "0: none is stalled");
+    timeAheadNs = counters.add(type + 33, CounterName.TIME_AHEAD_NS, "of the replicated time");
+    network = new NetworkCounters(counters);
     links =
         holds.links().stream()
             .map(link -> new LinkCounters(counters, link))
@@ -115,6 +119,15 @@ public final class NodeCounters implements AutoCloseable {
     for (PeerCounters peer : peers) {
       peer.publish(offsets);
     }
+  }
+
+  /** Publishes how far the replicated time is ahead of the hosts' clocks. */
+  public void timeAhead(long aheadNs) {
+    timeAheadNs.setRelease(aheadNs);
+  }
+
+  public NetworkCounters network() {
+    return network;
   }
 
   /** Publishes the node's role and view. */

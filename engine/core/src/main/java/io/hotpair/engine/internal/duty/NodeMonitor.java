@@ -6,6 +6,7 @@ import io.hotpair.engine.internal.adapter.Registration;
 import io.hotpair.engine.internal.counters.NodeCounters;
 import io.hotpair.engine.internal.host.ClockNotices;
 import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.host.TimeAheadNotice;
 import io.hotpair.engine.internal.launch.ReplicaPlan;
 import io.hotpair.engine.internal.storage.NodeStorage;
 import io.hotpair.engine.internal.storage.RepairNeededException;
@@ -18,6 +19,7 @@ import io.hotpair.engine.kernel.node.membership.RepairTrigger;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.Journal;
+import io.hotpair.transport.driver.MediaDriverLauncher;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -37,6 +39,10 @@ public final class NodeMonitor {
   private final HostClocks clocks;
   private final ClockNotices clockNotices;
   private final OffsetMonitor offsets;
+
+  /** Null if the application has its own clock, which may show any time. */
+  private final TimeAheadNotice timeAhead;
+
   private final NodeCounters counters;
   private final Upkeep upkeep;
   private final Activity activity;
@@ -71,6 +77,8 @@ public final class NodeMonitor {
             plan.settings().timeouts);
     repair = StorageRepair.trigger(node, files);
     clockNotices = new ClockNotices(plan.log().notices(), clocks, plan.settings().host.topology());
+    timeAhead =
+        plan.application().clock() == null ? new TimeAheadNotice(plan.log().notices()) : null;
     offsets =
         new OffsetMonitor(
             plan.log().notices(),
@@ -80,7 +88,7 @@ public final class NodeMonitor {
     notices = new RoleNotices(plan.log().notices(), plan.settings().host.topology().watchdogs());
   }
 
-  void onDuty(Registration registration, long nowNs) {
+  void onDuty(Registration registration, MediaDriverLauncher driver, long nowNs) {
     ReplicaProtocol protocol = node.protocol();
     counters.role(protocol.role().reported(), protocol.view());
     long applied = node.applied(); // first, so that a backup finds these records' outputs counted
@@ -91,9 +99,11 @@ public final class NodeMonitor {
     counters.state(node);
     node.sharedRole().progress(protocol.committed(), isMemberSilent(protocol, nowNs));
     upkeep.show(counters);
+    counters.network().update(driver, nowNs);
     RepairNeededException.throwIfDue(repair, nowNs);
     if (registration.isRegistered()) {
       clockNotices.onDuty(nowNs);
+      watchTime();
     }
     if (offsets.onDuty(nowNs)) {
       counters.clocks(clocks.measured());
@@ -116,6 +126,14 @@ public final class NodeMonitor {
     }
     watchJoin(protocol, nowNs);
     slowJoiners.onDuty(protocol, nowNs);
+  }
+
+  private void watchTime() {
+    if (timeAhead != null) {
+      long aheadNs = Math.max(0, node.earliestTimestampNs() - clocks.nanoTime());
+      counters.timeAhead(aheadNs);
+      timeAhead.onLead(aheadNs);
+    }
   }
 
   private void watchJoin(ReplicaProtocol protocol, long nowNs) {

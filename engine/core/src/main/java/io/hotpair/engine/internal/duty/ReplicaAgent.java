@@ -204,7 +204,7 @@ public final class ReplicaAgent implements Agent {
       driver.onBusy(nowNs);
     }
 
-    monitor.onDuty(registration, nowNs);
+    monitor.onDuty(registration, driver, nowNs);
   }
 
   @Override

@@ -113,17 +113,19 @@ public final class ClockNotices {
   }
 
   private static String difference(long aheadNs) {
-    long seconds = Math.round(Math.abs(aheadNs) / 1e9);
-    String much;
+    return length(Math.abs(aheadNs) / 1e9) + (aheadNs > 0 ? " ahead of" : " behind");
+  }
+
+  static String length(double exactSeconds) {
+    long seconds = Math.round(exactSeconds);
     if (seconds < 120) {
-      much = seconds + " seconds";
-    } else if (seconds < 7_200) {
-      much = Math.round(seconds / 60.0) + " minutes";
-    } else if (seconds < 172_800) {
-      much = Math.round(seconds / 3_600.0) + " hours";
-    } else {
-      much = Math.round(seconds / 86_400.0) + " days";
+      return seconds + " seconds";
     }
-    return much + (aheadNs > 0 ? " ahead of" : " behind");
+    if (seconds < 7_200) {
+      return Math.round(seconds / 60.0) + " minutes";
+    }
+    return seconds < 172_800
+        ? Math.round(seconds / 3_600.0) + " hours"
+        : Math.round(seconds / 86_400.0) + " days";
   }
 }

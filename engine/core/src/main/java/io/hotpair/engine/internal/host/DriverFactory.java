@@ -127,6 +127,7 @@ public record DriverFactory(Settings settings, ThreadSettings threads, Topology 
             .errorHandler(onError)
             .threadingMode(threads.isShared() ? ThreadingMode.INVOKER : ThreadingMode.DEDICATED)
             .idleStrategy(threads.idle()::newStrategy)
+            .offloads(settings.getBoolean(Setting.UDP_OFFLOADS))
             .clientInvoker(threads.isShared());
     if (TopologySettings.hasKeys(settings)) {
       context.keys(reader(Setting.KEY_FILE, KeyFile::read));

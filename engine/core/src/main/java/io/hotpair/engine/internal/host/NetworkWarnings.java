@@ -3,12 +3,14 @@ package io.hotpair.engine.internal.host;
 import io.aeron.exceptions.StorageSpaceException;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.journal.disk.SystemError;
 import io.hotpair.transport.channel.HostNameEvent;
 import io.hotpair.transport.driver.SharedMemoryDeletedEvent;
 import io.hotpair.transport.keys.KeyEvent;
 import io.hotpair.transport.memory.BufferNeed;
 import io.hotpair.transport.memory.ClientRoomEvent;
 import io.hotpair.transport.socket.PathEvent;
+import java.io.IOException;
 
 /** Writes non-fatal network errors to the event log. Thread-safe. */
 public final class NetworkWarnings {
@@ -24,7 +26,7 @@ public final class NetworkWarnings {
   /** Logs a warning, and raises or clears the matching notice if there is one. */
   public void add(Throwable warning) {
     warnings.add(warning.getMessage(), System.nanoTime());
-    if (StorageSpaceException.isStorageSpaceError(warning)) {
+    if (isLackOfSpace(warning)) {
       noteMemory(warning.getMessage());
     }
     if (warning instanceof ClientRoomEvent event) {
@@ -43,6 +45,13 @@ public final class NetworkWarnings {
     } else if (warning instanceof HostNameEvent event) {
       note(NoticeCode.HOST_UNRESOLVED, "host." + event.host(), !event.isKnown(), event);
     }
+  }
+
+  private static boolean isLackOfSpace(Throwable error) {
+    return error != null
+        && (error instanceof StorageSpaceException
+            || (error instanceof IOException && SystemError.NO_SPACE.isIn(error.toString()))
+            || isLackOfSpace(error.getCause()));
   }
 
   private void note(NoticeCode code, String key, boolean holds, Throwable event) {

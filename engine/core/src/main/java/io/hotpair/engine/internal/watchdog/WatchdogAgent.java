@@ -270,6 +270,7 @@ final class WatchdogAgent implements Agent, LivenessHandler {
     readyUntilNs = nowNs + (protocol.isReady(nowNs - READY_NS) ? READY_NS : 0);
     decline(protocol.isDistant());
     counters.update(protocol, register, nowNs);
+    counters.network().update(driver, nowNs);
     events.onTime(protocol.wireVersion(), nowNs);
     clockNotices.onDuty(nowNs);
     listenOnce();

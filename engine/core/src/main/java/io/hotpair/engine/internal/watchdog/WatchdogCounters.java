@@ -7,6 +7,7 @@ import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.counters.CounterName;
 import io.hotpair.engine.internal.counters.CounterSet;
 import io.hotpair.engine.internal.counters.CounterTypes;
+import io.hotpair.engine.internal.counters.NetworkCounters;
 import io.hotpair.engine.kernel.watchdog.WatchdogProtocol;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeReport;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeWatch;
@@ -36,6 +37,7 @@ final class WatchdogCounters implements AutoCloseable {
   private final Counter turnedAtNs;
   private final Counter diskWaitsSinceNs;
   private final SiteCounters sites;
+  private final NetworkCounters network;
   private final List<Row> rows = new ArrayList<>();
 
   WatchdogCounters(
@@ -65,8 +67,13 @@ final class WatchdogCounters implements AutoCloseable {
     diskWaitsSinceNs =
         counters.add(type + 9, CounterName.DISK_WAITS_SINCE_NS, "monotonic; 0: it does not");
     sites = hasSites ? new SiteCounters(counters, type + 12) : null;
+    network = new NetworkCounters(counters);
     nodeIds.forEach(id -> rows.add(new NodeRow(id)));
     observerIds.forEach(id -> rows.add(new ObserverRow(id)));
+  }
+
+  NetworkCounters network() {
+    return network;
   }
 
   LoggedEvents.Tallies tallies() {

@@ -113,6 +113,9 @@ public enum Capacity {
   /** The clients without a session that are told why they wait. */
   NOTIFIED_CLIENTS(64),
 
+  /** The addresses that clients have stated, and that the apply thread has yet to compare. */
+  STATED_ADDRESSES(1024),
+
   /** The overdue operations that a client sends again in one poll. */
   RESENT_PER_POLL(256),
 

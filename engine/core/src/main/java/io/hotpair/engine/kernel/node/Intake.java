@@ -72,4 +72,9 @@ public final class Intake {
   public void onStreamAnswered(long sessionId, long sequence, int byNodeId) {
     egress.onStreamAnswered(sessionId, sequence, byNodeId == protocol.self().nodeId());
   }
+
+  /** Handles the address in a client's request, which may be new for its session (N6). */
+  public void onAddress(long sessionId, int responseStreamId, String responseChannel) {
+    egress.onAddress(sessionId, responseStreamId, responseChannel);
+  }
 }

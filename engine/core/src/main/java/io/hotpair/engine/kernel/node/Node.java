@@ -560,6 +560,11 @@ public final class Node implements AutoCloseable {
     return applyStage.sharedTimestampNs();
   }
 
+  /** Returns the earliest timestamp that the next record can have. */
+  public long earliestTimestampNs() {
+    return pipeline.earliestTimestampNs();
+  }
+
   /** Returns the sequence of the last applied record. Thread-safe. */
   public long applied() {
     return applyStage.applied();

@@ -269,6 +269,10 @@ public final class OutputSender {
       holds.onFollow(request, streams, rules);
     }
     Subscriber known = byId.get(request.followerId());
+    if (known != null && !known.latest.responseChannel().equals(request.responseChannel())) {
+      remove(subscribers.indexOf(known)); // its address has changed (N6)
+      known = null;
+    }
     if (known == null) {
       onNewSubscriber(request, nowNs);
       return;
@@ -414,9 +418,7 @@ public final class OutputSender {
     for (int i = subscribers.size() - 1; i >= 0; i--) { // an iterator would be allocated each time
       Subscriber subscriber = subscribers.get(i);
       if (silence.isExceededBy(nowNs - subscriber.heardNs)) {
-        subscribers.remove(i);
-        byId.remove(subscriber.latest.followerId());
-        giveUp(subscriber);
+        remove(i);
       } else if (isAnswering && !subscriber.isLagging()) {
         subscriber.report(statusFor(subscriber.feed), rules, nowNs);
         queue.retryStatus(subscriber);
@@ -475,6 +477,12 @@ public final class OutputSender {
   /** Returns the number of subscribers that were not refused. Thread-safe. */
   public int following() {
     return following;
+  }
+
+  private void remove(int index) {
+    Subscriber subscriber = subscribers.remove(index);
+    byId.remove(subscriber.latest.followerId());
+    giveUp(subscriber);
   }
 
   private void giveUp(Subscriber subscriber) {

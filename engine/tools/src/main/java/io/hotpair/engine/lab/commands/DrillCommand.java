@@ -165,7 +165,7 @@ public final class DrillCommand extends Subcommand {
               + "'kill', 'stop' and 'storm' (repeated kills). Their target is one or more "
               + "processes, as in kill:client or kill:primary+watchdog. The network faults are "
               + "'cut', 'loss', 'delay', 'duplicate', 'reorder', 'unroute' (no route), "
-              + "'down' (one host's interface), 'reject' (a firewall), 'mtu' (large packets are "
+              + "'down' and 'recreate' (one host's interface), 'reject' (a firewall), 'mtu' (large packets are "
               + "lost), 'throttle' and 'flap'. Their target is a link "
               + "(cut:primary-hot), one direction of a link (cut:primary>hot), a host (cut:hot) "
               + "or the whole network (cut:all). Network faults need root.")

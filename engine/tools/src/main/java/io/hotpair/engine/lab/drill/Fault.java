@@ -47,6 +47,8 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
     UNROUTE,
     /** Sets a host's interface down. */
     DOWN,
+    /** Removes a host's interface, and creates it again when the fault ends. */
+    RECREATE,
     /** Rejects packets in the hosts' firewalls. */
     REJECT,
     /** Silently drops large frames. */
@@ -100,8 +102,8 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
     boolean isOneWay = isOfLinks && parts[1].contains(">");
     String separator = !isOfLinks ? "\\+" : isOneWay ? ">" : "-";
     List<String> targets = List.of(parts[1].split(separator, -1));
-    if (action == Action.DOWN && !ALL.contains(parts[1])) {
-      throw refused(text, "name one host, as in down:hot");
+    if ((action == Action.DOWN || action == Action.RECREATE) && !ALL.contains(parts[1])) {
+      throw refused(text, "name one host, as in " + action.word() + ":hot");
     }
     if (isOfLinks && parts[1].equals("all")) {
       return new Fault(action, List.of(), false);

@@ -45,6 +45,7 @@ final class NetworkFault {
         hosts.unroute(this::isMeant);
       }
       case DOWN -> hosts.takeDown(names.get(0));
+      case RECREATE -> hosts.removeInterface(names.get(0));
       // If both ends filtered their output, no packet would arrive to cause an ICMP error.
       case REJECT -> hosts.reject(this::isMeant, host -> names.indexOf(host) == 0);
       case KILL, STOP, STORM -> throw new IllegalStateException(fault + " is not a network fault");

@@ -64,7 +64,7 @@ record ProgressCheck(Fault fault, long boundNs) {
         yield lostNodes == 0 || (lostNodes < nodes && !targets.contains(Fault.WATCHDOG));
       }
       case STORM -> false; // a series of kills, not one fault that stays
-      case CUT, UNROUTE, DOWN, REJECT, MTU, THROTTLE, FLAP ->
+      case CUT, UNROUTE, DOWN, RECREATE, REJECT, MTU, THROTTLE, FLAP ->
           !targets.isEmpty() && !targets.equals(List.of(Fault.CLIENT));
       case LOSS, DELAY, DUPLICATE, REORDER -> true;
     };

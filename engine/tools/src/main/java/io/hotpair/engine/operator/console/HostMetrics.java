@@ -79,6 +79,10 @@ final class HostMetrics {
     metrics.add(Metric.LOG_DROPPED, of, (double) process.droppedLogLines());
     seconds(Metric.PROCESS_SILENT, of, state.own(), CounterName.SILENT_NS);
     metrics.add(Metric.DISK_WAIT, of, state.diskWaitNs() / NS_PER_S);
+    number(Metric.NAKS_SENT, of, state.own(), CounterName.NAKS_SENT);
+    number(Metric.NAKS_RECEIVED, of, state.own(), CounterName.NAKS_RECEIVED);
+    number(Metric.BURSTS_SENT, of, state.own(), CounterName.BURSTS_SENT);
+    number(Metric.REJECTED_DATAGRAMS, of, state.own(), CounterName.REJECTED_DATAGRAMS);
     if (state.isNode()) {
       addNode(state, of);
       storage.ifPresent(kept -> addStorage(kept, of));
@@ -117,6 +121,7 @@ final class HostMetrics {
     seconds(Metric.NODE_STALLED, of, own, CounterName.STALLED_NS);
     seconds(Metric.NODE_TASK_STALLED, of, own, CounterName.TASK_STALLED_NS);
     seconds(Metric.NODE_WATCHDOG_SILENT, of, own, CounterName.WATCHDOG_SILENT_NS);
+    seconds(Metric.NODE_TIME_AHEAD, of, own, CounterName.TIME_AHEAD_NS);
     state.links().forEach((name, link) -> addLink(link, of.add("link", name)));
     state.clocks().forEach((id, clock) -> addClock(clock, of.add("peer", "node-" + id)));
   }

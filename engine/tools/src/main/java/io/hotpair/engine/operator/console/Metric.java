@@ -100,6 +100,26 @@ public enum Metric {
       Type.GAUGE,
       "hotpair_node_watchdog_silent_seconds",
       "Time since the node last received a message from the watchdog. Absent before the first one."),
+  NODE_TIME_AHEAD(
+      Type.GAUGE,
+      "hotpair_node_time_ahead_seconds",
+      "How far the replicated time is ahead of the hosts' clocks."),
+  NAKS_SENT(
+      Type.COUNTER,
+      "hotpair_network_naks_sent",
+      "Requests of this process for datagrams that it has missed."),
+  NAKS_RECEIVED(
+      Type.COUNTER,
+      "hotpair_network_naks_received",
+      "Requests to this process for datagrams that a receiver has missed."),
+  BURSTS_SENT(
+      Type.COUNTER,
+      "hotpair_network_bursts_sent",
+      "Bursts of several datagrams that this process has sent. 0 without UDP offloads."),
+  REJECTED_DATAGRAMS(
+      Type.COUNTER,
+      "hotpair_network_rejected_datagrams",
+      "Datagrams that this process has dropped as malformed, unsigned or unexpected."),
   LINK_LAG(
       Type.GAUGE,
       "hotpair_link_lag_outputs",

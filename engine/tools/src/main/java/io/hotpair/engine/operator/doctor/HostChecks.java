@@ -18,6 +18,7 @@ import io.hotpair.transport.channel.SocketLimits;
 import io.hotpair.transport.channel.Topology;
 import io.hotpair.transport.driver.MediaDriverContext;
 import io.hotpair.transport.memory.BufferNeed;
+import io.hotpair.transport.memory.MemoryLimit;
 import io.hotpair.transport.socket.Offloads;
 import java.io.IOException;
 import java.net.Inet6Address;
@@ -32,14 +33,19 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /** The checks that need no other host. They leave no files behind. */
 record HostChecks(Setup setup, Kernel kernel) {
-  private static final String OFFLOADS = "UDP offloads";
+  static final String OFFLOADS = "UDP offloads";
   private static final int MIN_UNICAST_SEND_BUFFER = 1 << 20;
+
+  /** What a process needs before its service has any state. */
+  private static final long JVM_BYTES = 96L << 20;
+
   private static final int FSYNCS = 9;
   private static final int PAGE = 4096;
   private static final long SLOW_FSYNC_NS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -52,14 +58,10 @@ record HostChecks(Setup setup, Kernel kernel) {
       findings.add(
           socketBuffers(SocketLimits.maxReceiveBufferLength(), SocketLimits.maxSendBufferLength()));
       findings.add(portRange());
-      findings.add(
-          setup.settings().get(Setting.DRIVER).equals("external")
-              ? Finding.warn(
-                  OFFLOADS,
-                  "An external media driver does not use them. A busy cluster needs more CPU time.")
-              : offloads(Offloads.test(setup.mtu())));
+      findings.add(offloads());
     }
     findings.add(sharedMemory());
+    findings.add(memoryLimit());
     if (setup.role() != Setup.Role.CLIENT) {
       Path disk = existing(setup.directory());
       findings.addAll(
@@ -106,6 +108,17 @@ record HostChecks(Setup setup, Kernel kernel) {
         "socket buffers", text + (send < wanted ? " net.core.wmem_max=" + wanted : ""));
   }
 
+  private Finding offloads() throws IOException {
+    if (!setup.settings().getBoolean(Setting.UDP_OFFLOADS)) {
+      return Finding.skip(OFFLOADS, "hotpair.udp.offloads turns them off.");
+    }
+    return setup.settings().get(Setting.DRIVER).equals("external")
+        ? Finding.warn(
+            OFFLOADS,
+            "An external media driver does not use them. A busy cluster needs more CPU time.")
+        : offloads(Offloads.test(setup.mtu()));
+  }
+
   static Finding offloads(Offloads.Result result) {
     String impact = " A busy cluster needs more CPU time.";
     return switch (result) {
@@ -117,7 +130,10 @@ record HostChecks(Setup setup, Kernel kernel) {
               "They are off." + impact + " They need 64-bit Linux, and JNA's native library.");
       case NO_SEGMENTATION ->
           Finding.warn(
-              OFFLOADS, "The kernel refuses bursts." + impact + " Use Linux 5.0 or later.");
+              OFFLOADS,
+              "The kernel, or a preloaded library such as OpenOnload, refuses bursts."
+                  + impact
+                  + " They need Linux 5.0 or later.");
       case NO_COALESCING ->
           Finding.warn(
               OFFLOADS,
@@ -142,9 +158,7 @@ record HostChecks(Setup setup, Kernel kernel) {
 
   private Finding sharedMemory() {
     String check = "shared memory";
-    String given = setup.settings().get(Setting.AERON_DIR);
-    Path directory =
-        existing(given.isEmpty() ? MediaDriverContext.defaultBaseDirectory() : Path.of(given));
+    Path directory = driverDirectory();
     if (setup.isRunning()) {
       return Finding.skip(check, "The running process monitors " + directory + " itself.");
     }
@@ -156,21 +170,55 @@ record HostChecks(Setup setup, Kernel kernel) {
     if (inodes.isPresent()) {
       return Finding.fail(check, inodes.get() + ".");
     }
-    BufferNeed need =
-        switch (setup.role()) {
-          case REPLICA -> BufferNeed.ofNode(setup.topology());
-          case WATCHDOG -> BufferNeed.ofWatchdog(setup.topology());
-          case CLIENT -> BufferNeed.ofClient(setup.topology());
-        };
     List<Throwable> shortages = new ArrayList<>();
     try {
-      need.check(directory, shortages::add);
+      bufferNeed().check(directory, shortages::add);
     } catch (TransportException e) {
       return Finding.fail(check, e.getMessage());
     }
     return shortages.isEmpty()
         ? Finding.ok(check, freeSpace(directory))
         : Finding.warn(check, shortages.get(0).getMessage());
+  }
+
+  private Path driverDirectory() {
+    String given = setup.settings().get(Setting.AERON_DIR);
+    return existing(given.isEmpty() ? MediaDriverContext.defaultBaseDirectory() : Path.of(given));
+  }
+
+  private BufferNeed bufferNeed() {
+    return switch (setup.role()) {
+      case REPLICA -> BufferNeed.ofNode(setup.topology());
+      case WATCHDOG -> BufferNeed.ofWatchdog(setup.topology());
+      case CLIENT -> BufferNeed.ofClient(setup.topology());
+    };
+  }
+
+  Finding memoryLimit() {
+    String check = "memory limit";
+    OptionalLong limit = MemoryLimit.of(kernel.root()).bytes();
+    if (limit.isEmpty()) {
+      return Finding.ok(check, "The doctor's cgroup has none.");
+    }
+    boolean countsBuffers = MemoryLimit.countsFilesIn(driverDirectory());
+    long needed = JVM_BYTES + (countsBuffers ? bufferNeed().bytes() : 0);
+    long left = limit.getAsLong() - needed;
+    String text =
+        "The limit is "
+            + (limit.getAsLong() >> 20)
+            + " MiB. The JVM and its shared memory need at least "
+            + (needed >> 20)
+            + " MiB.";
+    if (left < 0) {
+      return Finding.fail(check, text + " The kernel would kill the process. Raise the limit.");
+    }
+    // The heap may take half of the limit.
+    return setup.role() == Setup.Role.REPLICA && countsBuffers && left < limit.getAsLong() / 2
+        ? Finding.warn(
+            check,
+            text
+                + " The heap and the clients share the rest, so a node soon refuses clients. Raise the limit.")
+        : Finding.ok(check, text);
   }
 
   private static Finding nativeAccess() {

@@ -1,13 +1,12 @@
 package io.hotpair.engine.operator.doctor;
 
 import io.hotpair.engine.internal.host.PortRange;
-import java.io.IOException;
+import io.hotpair.transport.memory.Cgroups;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.OptionalDouble;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
@@ -27,21 +26,15 @@ record Kernel(Path root) {
   /** Returns the lowest CPU quota of this process's cgroup and its ancestors, in cores. */
   OptionalDouble cpuQuota() {
     DoubleStream.Builder quotas = DoubleStream.builder();
-    for (String line : lines(root.resolve("proc/self/cgroup"))) {
-      String[] parts = line.split(":", 3);
-      Path mount = root.resolve("sys/fs/cgroup").resolve(parts[1]);
-      for (Path group = Path.of(mount + parts[2]);
-          group.startsWith(mount);
-          group = group.getParent()) {
-        // Version 2 of cgroups has both numbers in one file, and version 1 has two files.
-        String[] limit =
-            words(
-                group.resolve("cpu.max"),
-                group.resolve("cpu.cfs_quota_us"),
-                group.resolve("cpu.cfs_period_us"));
-        if (limit.length == 2 && limit[0].matches("[0-9]+")) {
-          quotas.add(Double.parseDouble(limit[0]) / Double.parseDouble(limit[1]));
-        }
+    for (Path group : Cgroups.directories(root)) {
+      // Version 2 of cgroups has both numbers in one file, and version 1 has two files.
+      String[] limit =
+          words(
+              group.resolve("cpu.max"),
+              group.resolve("cpu.cfs_quota_us"),
+              group.resolve("cpu.cfs_period_us"));
+      if (limit.length == 2 && limit[0].matches("[0-9]+")) {
+        quotas.add(Double.parseDouble(limit[0]) / Double.parseDouble(limit[1]));
       }
     }
     return quotas.build().min();
@@ -59,21 +52,13 @@ record Kernel(Path root) {
     String self = Files.exists(root.resolve("proc/thread-self")) ? "thread-self" : "self";
     String table = "proc/" + self + "/net/" + (flow.isTcp() ? "tcp" : "udp");
     return Stream.of(table, table + "6")
-        .flatMap(name -> lines(root.resolve(name)).stream())
+        .flatMap(name -> Cgroups.lines(root.resolve(name)).stream())
         .map(line -> line.strip().split("\\s+"))
         .anyMatch(row -> (!flow.isTcp() || row[3].equals(TCP_LISTEN)) && row[1].matches(local));
   }
 
   private static String[] words(Path... files) {
-    return String.join(" ", Stream.of(files).flatMap(file -> lines(file).stream()).toList())
+    return String.join(" ", Stream.of(files).flatMap(file -> Cgroups.lines(file).stream()).toList())
         .split("\\s+");
-  }
-
-  private static List<String> lines(Path file) {
-    try {
-      return Files.readAllLines(file);
-    } catch (IOException e) {
-      return List.of();
-    }
   }
 }

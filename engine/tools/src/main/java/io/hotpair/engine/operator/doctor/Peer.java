@@ -7,6 +7,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -75,7 +76,9 @@ final class Peer implements AutoCloseable {
   void onHello(DoctorMessage hello) {
     if (hello.from() != id) { // The first greeting, or the operator has restarted that doctor.
       close();
-      probes = flows.stream().map(flow -> new Probe(flow, local.setup().mtu())).toList();
+      Setup setup = local.setup();
+      probes =
+          flows.stream().map(flow -> new Probe(flow, setup.mtu(), setup.sendsBursts())).toList();
       id = hello.from();
       isMet = false;
       results = null;
@@ -175,6 +178,10 @@ final class Peer implements AutoCloseable {
         .map(sample -> new Timing(local.setup(), address(), sample))
         .ifPresent(timing -> findings.addAll(List.of(timing.roundTrip(), timing.clock())));
     done.forEach(probe -> findings.add(probe.finding()));
+    done.stream()
+        .flatMap(probe -> probe.burstFinding().stream())
+        .max(Comparator.comparing(Finding::level))
+        .ifPresent(findings::add);
     if (done.size() < probes.size()) {
       findings.add(
           Finding.skip(

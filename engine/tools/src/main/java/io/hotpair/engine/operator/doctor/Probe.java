@@ -40,13 +40,18 @@ final class Probe implements AutoCloseable {
   private final long[] sentAtNs = new long[COUNT];
   private final BitSet acknowledged = new BitSet(COUNT);
   private final List<Sample> samples = new ArrayList<>();
+  private final Optional<BurstProbe> bursts;
   private SocketChannel connection;
   private boolean hasReply;
   private int sent;
   private int hellos;
   private String error = "";
 
-  Probe(Flow flow, int mtu) {
+  Probe(Flow flow, int mtu, boolean sendsBursts) {
+    bursts =
+        sendsBursts && !flow.isTcp() && !flow.purpose().isStatus()
+            ? Optional.of(new BurstProbe(flow, mtu, COUNT))
+            : Optional.empty();
     this.flow = flow;
     this.mtu = mtu;
     hasReply = flow.group() != null; // A group's status messages are a flow of their own.
@@ -57,6 +62,7 @@ final class Probe implements AutoCloseable {
       connect(to);
       return;
     }
+    bursts.ifPresent(each -> each.sendRound(sockets, to, message));
     for (int i = 0; i < SIZES && sent < COUNT; i++, sent++) {
       ByteBuffer datagram = message.apply(sent).encode(length(sent), flow.purpose().isStatus());
       sentAtNs[sent] = System.nanoTime();
@@ -98,6 +104,8 @@ final class Probe implements AutoCloseable {
     int number = reply.number();
     if (reply.kind() == DoctorMessage.Kind.ECHO) {
       hasReply = true;
+    } else if (number >= COUNT) {
+      bursts.ifPresent(each -> each.onAcknowledged(number));
     } else if (number < sent && !acknowledged.get(number)) {
       acknowledged.set(number);
       long roundTripNs = System.nanoTime() - sentAtNs[number];
@@ -109,7 +117,16 @@ final class Probe implements AutoCloseable {
   boolean isDone() {
     return flow.isTcp()
         ? hasReply || !error.isEmpty() || hellos > TCP_WAIT_HELLOS
-        : sent == COUNT && ((hasReply && samples.size() == COUNT) || hellos > UDP_WAIT_HELLOS);
+        : sent == COUNT && (isAllAcknowledged() || hellos > UDP_WAIT_HELLOS);
+  }
+
+  private boolean isAllAcknowledged() {
+    return hasReply && samples.size() == COUNT && bursts.map(BurstProbe::isComplete).orElse(true);
+  }
+
+  /** Returns nothing if no bursts were sent, or if the path loses many single datagrams too. */
+  Optional<Finding> burstFinding() {
+    return bursts.filter(each -> arrived(FULL) > ROUNDS / 2).map(BurstProbe::finding);
   }
 
   /** Returns the sample that scheduling delays have distorted least. */

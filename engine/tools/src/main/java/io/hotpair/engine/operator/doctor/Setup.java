@@ -13,6 +13,7 @@ import io.hotpair.gateway.Addresses;
 import io.hotpair.transport.channel.Channels;
 import io.hotpair.transport.channel.LocalAddresses;
 import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.socket.Offloads;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -88,6 +89,13 @@ record Setup(Settings settings, Hosts hosts, Role role, InetAddress address) {
 
   boolean isMulticast() {
     return topology().mode() == Topology.Mode.MULTICAST;
+  }
+
+  /** Returns whether a process with these settings sends bursts. */
+  boolean sendsBursts() {
+    return settings.getBoolean(Setting.UDP_OFFLOADS)
+        && !settings.get(Setting.DRIVER).equals("external")
+        && Offloads.areLinked();
   }
 
   int mtu() {

@@ -1,6 +1,7 @@
 package io.hotpair.engine.operator.doctor;
 
 import io.hotpair.transport.channel.DriverSettings;
+import io.hotpair.transport.socket.Offloads;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
@@ -85,10 +86,19 @@ final class Sockets implements AutoCloseable {
   }
 
   void send(Flow flow, ByteBuffer datagram, InetSocketAddress to) throws IOException {
+    socketFor(flow).send(datagram, to);
+  }
+
+  void sendBurst(Flow flow, ByteBuffer datagrams, int length, InetSocketAddress to)
+      throws IOException {
+    Offloads.send(socketFor(flow), datagrams, length, to);
+  }
+
+  private DatagramChannel socketFor(Flow flow) throws IOException {
     if (flow.group() != null) {
       sender.setOption(StandardSocketOptions.IP_MULTICAST_TTL, flow.ttl());
     }
-    (flow.purpose() == Flow.Purpose.DOCTOR ? doctor : sender).send(datagram, to);
+    return flow.purpose() == Flow.Purpose.DOCTOR ? doctor : sender;
   }
 
   void poll(long timeoutMs, Consumer<Received> handler) throws IOException {

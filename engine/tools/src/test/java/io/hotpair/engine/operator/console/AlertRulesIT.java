@@ -194,6 +194,7 @@ class AlertRulesIT {
     expect(running("deaf").withDroppedLogLines(), List.of("LogLinesDropped"));
     Map.of(
             NoticeCode.CLOCK_SKEW, "ClocksDiffer",
+            NoticeCode.CLUSTER_TIME_AHEAD, "TimeAhead",
             NoticeCode.FILES_DELETED, "FilesDeleted",
             NoticeCode.SHARED_MEMORY_DELETED, "FilesDeleted",
             NoticeCode.FILES_MISSING, "FilesMissing",

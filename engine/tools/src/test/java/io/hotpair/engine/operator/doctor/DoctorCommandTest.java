@@ -171,6 +171,15 @@ class DoctorCommandTest {
     assertContains(hostChecks().cpuQuota().toString(), "WARN", "0.5 cores");
   }
 
+  @ParameterizedTest
+  @CsvSource({"128, FAIL, would kill", "256, WARN, soon refuses clients", "512, OK, 512 MiB"})
+  void shouldCountSharedMemoryTowardsTheMemoryLimit(long mib, String level, String text)
+      throws IOException {
+    write("proc/self/cgroup", "0::/unit\n");
+    write("sys/fs/cgroup/unit/memory.max", (mib << 20) + "\n");
+    assertContains(hostChecks().memoryLimit().toString(), level, text);
+  }
+
   @Test
   void shouldFindAPortInUseOnAKernelWithoutThreadSelf() throws IOException {
     write("proc/self/net/udp", "7: 00000000:4FB0 00000000:0000 07\n");

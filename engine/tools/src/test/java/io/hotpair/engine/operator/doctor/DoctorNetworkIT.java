@@ -105,6 +105,21 @@ class DoctorNetworkIT {
     assertLine(lab.doctors().get(A), "WARN", "hotpair.patience.floor.us is 30000 there");
   }
 
+  /** A burst crosses the lab's bridge whole, so a filter by length drops only bursts. */
+  @ParameterizedTest
+  @ValueSource(strings = {"unicast", "multicast"})
+  void shouldFindAPathThatLosesBursts(String channel) throws IOException {
+    lab.setAll("channel=" + channel);
+    lab.filter(B, "meta length > 2000 drop");
+    lab.set(WATCHDOG, "udp.offloads=false");
+
+    Map<String, CommandRun> runs = lab.doctors();
+
+    assertLine(runs.get(A), "FAIL", B, "loses bursts", "hotpair.udp.offloads = false");
+    assertLine(runs.get(A), "OK", WATCHDOG, "Bursts arrive");
+    assertEquals(0, runs.get(WATCHDOG).exitCode(), runs.get(WATCHDOG)::toString);
+  }
+
   private void awaitRedundancy(Processes cluster) {
     Await.COMMANDS.until(
         () -> events(WATCHDOG),

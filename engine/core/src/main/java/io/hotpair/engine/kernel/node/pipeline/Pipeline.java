@@ -324,6 +324,11 @@ public final class Pipeline {
     return sequenced.rules();
   }
 
+  /** Returns the earliest timestamp that the next record can have. */
+  public long earliestTimestampNs() {
+    return sequenced.clock().earliestNs();
+  }
+
   public CycleBudget budget() {
     return budget;
   }

@@ -53,9 +53,14 @@ public final class ReplicatedClock {
     }
   }
 
+  /** Returns the earliest time that the next record can have, whatever the host's clock says. */
+  long earliestNs() {
+    return Math.max(latestNs, continuedNs);
+  }
+
   /** Returns the current replicated time, in nanoseconds since 1970-01-01T00:00Z. */
   long time() {
-    latestNs = Math.max(hostClock.nanoTime(), Math.max(latestNs, continuedNs));
+    latestNs = Math.max(hostClock.nanoTime(), earliestNs());
     return latestNs;
   }
 }

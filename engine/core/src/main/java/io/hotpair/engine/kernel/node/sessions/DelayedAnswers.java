@@ -3,7 +3,6 @@ package io.hotpair.engine.kernel.node.sessions;
 import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.sessions.StreamReport.First;
-import io.hotpair.engine.kernel.state.Session;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -108,20 +107,22 @@ final class DelayedAnswers {
   }
 
   /** Returns the report that a session shares with the others at its address, until it leaves. */
-  StreamReport join(Session session) {
-    StreamReport report = reports.get(addressOf(session));
+  StreamReport join(int responseStreamId, String responseChannel) {
+    List<Object> address = addressOf(responseStreamId, responseChannel);
+    StreamReport report = reports.get(address);
     if (report == null) {
       report = new StreamReport();
-      reports.put(addressOf(session), report);
+      reports.put(address, report);
     }
     report.sessions++;
     report.first = First.UNKNOWN; // this session may want both answers
     return report;
   }
 
-  void leave(Session session) {
-    if (--reports.get(addressOf(session)).sessions == 0) {
-      reports.remove(addressOf(session));
+  void leave(int responseStreamId, String responseChannel) {
+    List<Object> address = addressOf(responseStreamId, responseChannel);
+    if (--reports.get(address).sessions == 0) {
+      reports.remove(address);
     }
   }
 
@@ -129,8 +130,8 @@ final class DelayedAnswers {
    * The channel names the client's key, so no client can report for another. The result is no
    * record, because linking a record's hashCode would stall the first session.
    */
-  private static List<Object> addressOf(Session session) {
-    return List.of(session.responseChannel(), session.responseStreamId());
+  private static List<Object> addressOf(int responseStreamId, String responseChannel) {
+    return List.of(responseChannel, responseStreamId);
   }
 
   /**

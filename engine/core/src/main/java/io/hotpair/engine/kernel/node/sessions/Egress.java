@@ -37,6 +37,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   private final InProcessClients inProcess;
   private final RefusedClients refused;
   private final DelayedAnswers delayedAnswers;
+  private final StatedAddresses stated;
   private OutputSender outputs;
   private boolean isActive;
 
@@ -66,6 +67,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
     configuration.putInt(
         3 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMicros(settings.waits().secondAnswerNs()));
     notifier = new ClientNotifier(opener, sharedRole, capacities.get(Capacity.NOTIFIED_CLIENTS));
+    stated = new StatedAddresses(capacities.get(Capacity.STATED_ADDRESSES));
     refused =
         new RefusedClients(opener, sharedRole, clock, capacities.get(Capacity.REFUSED_CLIENTS));
     delayedAnswers =
@@ -129,14 +131,37 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
 
   private SessionEgress open(Session session) {
     SessionEgress egress = egresses.get(session.id());
-    if (egress == null && session.isRemote()) {
-      AnswerChannel channel = opener.open(session.responseStreamId(), session.responseChannel());
-      StreamReport report = delayedAnswers.join(session);
-      egress = new SessionEgress(session, channel, report, configuration, unsent, refusedBudget);
-      egresses.put(session.id(), egress);
-      sharedRole.onSessionsAt(session.responseStreamId(), session.responseChannel(), 1);
-    }
+    return egress == null && session.isRemote() ? open(session, session.responseChannel()) : egress;
+  }
+
+  private SessionEgress open(Session session, String responseChannel) {
+    int streamId = session.responseStreamId();
+    AnswerChannel channel = opener.open(streamId, responseChannel);
+    StreamReport report = delayedAnswers.join(streamId, responseChannel);
+    SessionEgress egress =
+        new SessionEgress(
+            session, responseChannel, channel, report, configuration, unsent, refusedBudget);
+    egresses.put(session.id(), egress);
+    sharedRole.onSessionsAt(streamId, responseChannel, 1);
     return egress;
+  }
+
+  /** Notes where a session's client listens now. Call this on the sequencing thread. */
+  public void onAddress(long sessionId, int responseStreamId, String responseChannel) {
+    stated.add(sessionId, responseStreamId, responseChannel);
+  }
+
+  /** Sends a session's answers to its client's new address. The client requests what it lacks. */
+  private void redirect(StatedAddresses.Stated to) {
+    SessionEgress egress = egresses.get(to.sessionId());
+    if (egress != null
+        && egress.session().responseStreamId() == to.responseStreamId()
+        && !egress.responseChannel().equals(to.responseChannel())
+        && sharedRole.clientRefusalReason(to.responseStreamId(), to.responseChannel()) == null) {
+      lastAnswered = null;
+      close(egress);
+      open(egress.session(), to.responseChannel());
+    }
   }
 
   @Override
@@ -257,9 +282,9 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   }
 
   private void uncount(SessionEgress egress) {
-    delayedAnswers.leave(egress.session());
-    sharedRole.onSessionsAt(
-        egress.session().responseStreamId(), egress.session().responseChannel(), -1);
+    int streamId = egress.session().responseStreamId();
+    delayedAnswers.leave(streamId, egress.responseChannel());
+    sharedRole.onSessionsAt(streamId, egress.responseChannel(), -1);
   }
 
   public void onRepeatRequest(Session session, RepeatRequest request, long clientSequence) {
@@ -384,6 +409,9 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   /** Sends pending messages, including answers that were back-pressured earlier. */
   public int poll(long nowNs) {
     boolean isSending = isAnswering();
+    for (StatedAddresses.Stated next; (next = stated.poll()) != null; ) {
+      redirect(next);
+    }
     delayedAnswers.poll(nowNs);
     int count = sendAnswers();
     if (outputs != null) {

@@ -48,6 +48,7 @@ final class SessionEgress extends SendQueue.Sender {
   }
 
   private final Session session;
+  private final String responseChannel;
   private final AnswerChannel channel;
   private final StreamReport report;
 
@@ -95,6 +96,7 @@ final class SessionEgress extends SendQueue.Sender {
 
   SessionEgress(
       Session session,
+      String responseChannel,
       AnswerChannel channel,
       StreamReport report,
       MutableDirectBuffer terms,
@@ -104,6 +106,7 @@ final class SessionEgress extends SendQueue.Sender {
     refused = new RefusedMessages(budget);
     this.queue = queue;
     this.session = session;
+    this.responseChannel = responseChannel;
     this.channel = channel;
     this.report = report;
     this.terms = terms;
@@ -118,11 +121,14 @@ final class SessionEgress extends SendQueue.Sender {
     }
   }
 
+  /** Returns the client's address, which may have changed since the session opened (N6). */
+  String responseChannel() {
+    return responseChannel;
+  }
+
   /** Returns the session's channel if it leads to the given address, or else null. */
-  AnswerChannel channelTo(int responseStreamId, String responseChannel) {
-    boolean isSame =
-        session.responseStreamId() == responseStreamId
-            && session.responseChannel().equals(responseChannel);
+  AnswerChannel channelTo(int streamId, String address) {
+    boolean isSame = session.responseStreamId() == streamId && responseChannel.equals(address);
     return isSame ? channel : null;
   }
 

@@ -49,6 +49,12 @@ public final class HostFaults {
     repairs.push(() -> lab.bringUp(host));
   }
 
+  /** Removes a host's interface. The new one has the same address, but another index (N6). */
+  public void removeInterface(String host) {
+    lab.removeInterface(host);
+    repairs.push(() -> lab.createInterface(host));
+  }
+
   /**
    * Makes each link's destination reject the source's packets with an ICMP error.
    *

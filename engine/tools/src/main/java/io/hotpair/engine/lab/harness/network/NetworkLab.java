@@ -25,11 +25,16 @@ public final class NetworkLab implements AutoCloseable {
   private static final int FIRST_ADDRESS = 10;
   private static final String BRIDGE = "br0";
   private static final String CABLE = "eth0";
+  private static final String UPPER = "lan0";
   private static final long STOP_TIMEOUT_MS = 2_000;
 
   private final List<String> hosts;
   private final List<String> namespaces = new ArrayList<>();
+  private final List<String> cables = new ArrayList<>();
+
+  /** The device with each host's address: its cable, or a bridge on top of that. */
   private final List<String> devices = new ArrayList<>();
+
   private final List<TapDevice> taps = new ArrayList<>();
   private VirtualSwitch network;
   private Thread thread;
@@ -92,6 +97,7 @@ public final class NetworkLab implements AutoCloseable {
         String device = wiring.apply(i);
         ipIn(i, "addr", "add", addressOf(i) + "/24", "dev", device);
         ipIn(i, "link", "set", "lo", "up");
+        cables.add(device);
         devices.add(device);
         bringUp(hosts.get(i));
       }
@@ -111,6 +117,26 @@ public final class NetworkLab implements AutoCloseable {
   void takeDown(String host) {
     int index = indexOf(host);
     ipIn(index, "link", "set", devices.get(index), "down");
+  }
+
+  /** Deleting a cable would unplug the host for good, so a cable only loses its address. */
+  void removeInterface(String host) {
+    int index = indexOf(host);
+    if (devices.get(index).equals(UPPER)) {
+      ipIn(index, "link", "del", UPPER);
+    } else {
+      ipIn(index, "addr", "flush", "dev", devices.get(index));
+    }
+  }
+
+  /** Puts the host's address on a new bridge, as ifup does. The bridge takes its cable's MAC. */
+  void createInterface(String host) {
+    int index = indexOf(host);
+    ipIn(index, "link", "add", UPPER, "type", "bridge", "mcast_snooping", "0");
+    ipIn(index, "link", "set", cables.get(index), "master", UPPER);
+    ipIn(index, "addr", "add", addressOf(index) + "/24", "dev", UPPER);
+    devices.set(index, UPPER);
+    bringUp(host);
   }
 
   /** Runs a command in a host's namespace, and throws an exception if the command fails. */

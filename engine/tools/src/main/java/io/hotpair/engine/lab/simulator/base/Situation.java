@@ -36,6 +36,7 @@ public enum Situation {
   OUTPUT_GAP("a subscriber needs outputs that are deleted"),
   SUBSCRIBER_OF_LOST_HISTORY("a subscriber has outputs of a lost history"),
   SUBSCRIBER_FROM_STATE("a subscriber continues from a query's state"),
+  ADDRESS_CHANGED("a client's address changes"),
   ANSWER_EVICTED("a client asks again for an answer that is evicted"),
   NAME_RELEASED("a client releases its name"),
   ABANDONED_CLAIM("an in-process client never commits a claim"),

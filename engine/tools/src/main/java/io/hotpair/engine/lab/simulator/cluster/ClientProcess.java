@@ -9,6 +9,7 @@ import io.hotpair.engine.kernel.client.Subscriber;
 import io.hotpair.engine.kernel.client.Subscription;
 import io.hotpair.engine.kernel.client.TimelineFilter;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.network.Frame;
 import io.hotpair.engine.lab.simulator.network.SimClientStreams;
@@ -230,7 +231,7 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
     areInboxesSmall = random.happens(0.5);
     streams =
         new SharedStreams(
-            reassembly -> new SimClientStreams(this, channel, sim.parameters().sizes().streams()),
+            reassembly -> new SimClientStreams(this, sim.parameters().sizes().streams()),
             sim.rejections(),
             areInboxesSmall ? SMALL_INBOXES : SharedStreams.Limits.DEFAULT,
             () -> PAUSE_SPEED * sim.nowNs());
@@ -447,6 +448,18 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
   /** Makes a client that has stopped offer some more operations. */
   public void offerMore(int operations) {
     workload.offerMore(operations);
+  }
+
+  /** Gives the client's host another address, so that it gets nothing at the old one (N6). */
+  public void changeAddress() {
+    sim.event(name(), "has a new address");
+    sim.reach(Situation.ADDRESS_CHANGED);
+    channel += "+";
+  }
+
+  @Override
+  public String responseChannel() {
+    return channel;
   }
 
   /** Stops offering new operations, and restarts the client if it is down. */

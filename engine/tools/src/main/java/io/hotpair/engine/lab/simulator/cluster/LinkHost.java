@@ -44,8 +44,7 @@ final class LinkHost implements SimClientStreams.Network, AnswerReceiver {
     source.network().restart(endpoint, source.nowNs());
     SharedStreams streams =
         new SharedStreams(
-            reassembly ->
-                new SimClientStreams(this, channel, source.parameters().sizes().streams()),
+            reassembly -> new SimClientStreams(this, source.parameters().sizes().streams()),
             source.rejections(),
             SharedStreams.Limits.DEFAULT,
             () -> ClientProcess.PAUSE_SPEED * source.nowNs());
@@ -109,6 +108,11 @@ final class LinkHost implements SimClientStreams.Network, AnswerReceiver {
   @Override
   public int endpoint() {
     return endpoint;
+  }
+
+  @Override
+  public String responseChannel() {
+    return channel;
   }
 
   @Override

@@ -19,16 +19,17 @@ public final class SimClientStreams implements ClientStreams {
 
     /** Returns the frames that have arrived and were not read yet. */
     Queue<Frame> arrived();
+
+    /** Returns the address at which the host listens now. */
+    String responseChannel();
   }
 
   private final Network network;
-  private final String channel;
   private final Sizes.Streams lengths;
 
-  public SimClientStreams(Network network, String channel, Sizes.Streams lengths) {
+  public SimClientStreams(Network network, Sizes.Streams lengths) {
     this.lengths = lengths;
     this.network = network;
-    this.channel = channel;
   }
 
   @Override
@@ -48,7 +49,7 @@ public final class SimClientStreams implements ClientStreams {
 
   @Override
   public String responseChannel() {
-    return channel;
+    return network.responseChannel();
   }
 
   @Override

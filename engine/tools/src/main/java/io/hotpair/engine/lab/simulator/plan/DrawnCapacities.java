@@ -88,6 +88,7 @@ public final class DrawnCapacities {
       case QUERY_WINDOW -> powersOfTwo(2, 8);
       case REFUSED_CLIENTS -> range(1, 1);
       case NOTIFIED_CLIENTS -> range(1, 1);
+      case STATED_ADDRESSES -> range(2, 2);
       case RESENT_PER_POLL -> range(2, 16);
       case REPLY_CACHE_BYTES -> range(64, 1024);
       case REPLY_BUDGET_BYTES -> range(1024, 8192);

@@ -11,6 +11,7 @@ import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -42,6 +43,7 @@ public final class LateIncidents {
       case 9, 10 -> StandingBacklog.run(sim, random);
       case 11, 12, 13 -> CrampedJoin.run(sim, random);
       case 14, 15, 16, 17, 18 -> FullNameTable.run(sim, random);
+      case 26 -> changeAddresses();
       case 27, 28, 29 -> ChangedService.run(sim, random);
       default -> {
         if (sim.parameters().deployment().isVolumeSingle()) {
@@ -54,6 +56,19 @@ public final class LateIncidents {
         }
       }
     }
+  }
+
+  /** The clients keep their sessions, also with nodes that know only the old addresses (N6). */
+  private void changeAddresses() {
+    Arrays.stream(sim.clients()).forEach(ClientProcess::changeAddress);
+    offerMore();
+    sim.processes().forEach(process -> process.restartOn(process.disk()));
+    offerMore();
+  }
+
+  private void offerMore() {
+    Arrays.stream(sim.clients()).forEach(client -> client.offerMore(OPERATIONS));
+    sim.requireRecovery();
   }
 
   /** The nodes restart with room for one client. Others must be told so, and return later. */

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs a few cells of the fault matrix once each, with real processes. */
@@ -103,6 +104,17 @@ class FaultMatrixIT {
       List<?> removals = (List<?>) ((Map<?, ?>) ofNode).get("removals");
       assertTrue((long) removals.get(0) > 0, out);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"multicast, shared", "multicast, dedicated", "unicast, shared"})
+  void shouldFollowRecreatedInterfaces(String channel, String threads)
+      throws IOException, InterruptedException {
+    assumeTrue(noLab.isEmpty(), () -> "links cannot be disturbed here: " + noLab.get());
+    settings = settings.with(Setting.CHANNEL, channel).with(Setting.THREADS, threads);
+    String out = run("recreate:", true);
+    String json = Files.readString(directory.resolve("matrix.json")).strip();
+    assertEquals(4, ((List<?>) JsonReader.object(json).get("cells")).size(), out);
   }
 
   /** The client's gap depends on the machine, but the watchdog's own timeout does not. */

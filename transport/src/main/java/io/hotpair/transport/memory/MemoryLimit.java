@@ -1,0 +1,90 @@
+package io.hotpair.transport.memory;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The memory limits of a container or a systemd unit. The kernel charges a process's shared memory
+ * to them, and kills the process when they are reached, however large /dev/shm is. Thread-safe.
+ */
+@NullMarked
+public final class MemoryLimit {
+  public static final MemoryLimit NONE = new MemoryLimit(Path.of("/"), List.of());
+
+  /** Is left for the kernel's own use, and for the ring and the heap, which fill on demand. */
+  static final long MARGIN = 48L << 20;
+
+  private static final List<String> LIMITS =
+      List.of("memory.max", "memory.high", "memory.limit_in_bytes");
+
+  /** Version 1 of cgroups shows no limit as a number just below 2^63. */
+  private static final String FINITE = "[0-9]{1,18}";
+
+  private static final int KIB = 1024;
+
+  private final Path root;
+  private final List<Path> limitFiles;
+
+  private MemoryLimit(Path root, List<Path> limitFiles) {
+    this.root = root;
+    this.limitFiles = limitFiles;
+  }
+
+  /** Finds the limits that are set now. Their values may change later. */
+  public static MemoryLimit of(Path root) {
+    return new MemoryLimit(
+        root,
+        Cgroups.directories(root).stream()
+            .flatMap(group -> LIMITS.stream().map(group::resolve))
+            .filter(file -> read(file).isPresent())
+            .toList());
+  }
+
+  /** Returns whether files in a directory count. The kernel can reclaim the pages of a disk. */
+  public static boolean countsFilesIn(Path directory) {
+    try {
+      return Set.of("tmpfs", "ramfs").contains(Files.getFileStore(directory).type());
+    } catch (IOException e) {
+      return true; // some containers hide their mount table
+    }
+  }
+
+  /** Returns the lowest limit in bytes. */
+  public OptionalLong bytes() {
+    return limitFiles.stream().flatMapToLong(file -> read(file).stream()).min();
+  }
+
+  /** Returns how much shared memory fits beside the processes' own memory, at least 0. */
+  long room() {
+    long room = Long.MAX_VALUE;
+    for (Path file : limitFiles) {
+      long own = KIB * field(root.resolve("proc/self/status"), "RssAnon:");
+      long ofGroup = field(file.resolveSibling("memory.stat"), "anon", "total_rss");
+      room = Math.min(room, read(file).orElse(Long.MAX_VALUE) - Math.max(own, ofGroup) - MARGIN);
+    }
+    return Math.max(0, room);
+  }
+
+  private static OptionalLong read(Path file) {
+    return firstNumber(Cgroups.lines(file).stream());
+  }
+
+  private static long field(Path file, String... names) {
+    Stream<String> values =
+        Cgroups.lines(file).stream()
+            .map(line -> line.split("\\s+"))
+            .filter(words -> words.length > 1 && List.of(names).contains(words[0]))
+            .map(words -> words[1]);
+    return firstNumber(values).orElse(0);
+  }
+
+  private static OptionalLong firstNumber(Stream<String> texts) {
+    return texts.filter(text -> text.matches(FINITE)).mapToLong(Long::parseLong).findFirst();
+  }
+}
