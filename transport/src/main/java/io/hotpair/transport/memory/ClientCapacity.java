@@ -133,10 +133,10 @@ public final class ClientCapacity {
    * Returns why no further client can be served and how to fix that, or null if there is capacity.
    */
   public String lack() {
-    if (budget == null || !budget.isFull()) {
-      return lack;
+    if (budget != null && budget.isFull()) {
+      return memoryLack;
     }
-    return memory.isLimited() ? LIMIT_LACK : memoryLack;
+    return budget != null && budget.isAtLimit() ? LIMIT_LACK : lack;
   }
 
   /**

@@ -65,7 +65,7 @@ public final class MemoryLimit {
     long room = Long.MAX_VALUE;
     for (Path file : limitFiles) {
       long own = KIB * field(root.resolve("proc/self/status"), "RssAnon:");
-      long ofGroup = field(file.resolveSibling("memory.stat"), "anon", "total_rss");
+      long ofGroup = field(file.resolveSibling("memory.stat"), "anon ", "total_rss ");
       room = Math.min(room, read(file).orElse(Long.MAX_VALUE) - Math.max(own, ofGroup) - MARGIN);
     }
     return Math.max(0, room);
@@ -76,12 +76,14 @@ public final class MemoryLimit {
   }
 
   private static long field(Path file, String... names) {
-    Stream<String> values =
-        Cgroups.lines(file).stream()
-            .map(line -> line.split("\\s+"))
-            .filter(words -> words.length > 1 && List.of(names).contains(words[0]))
-            .map(words -> words[1]);
-    return firstNumber(values).orElse(0);
+    for (String line : Cgroups.lines(file)) {
+      for (String name : names) {
+        if (line.startsWith(name)) {
+          return firstNumber(Stream.of(line.split("\\s+"))).orElse(0);
+        }
+      }
+    }
+    return 0;
   }
 
   private static OptionalLong firstNumber(Stream<String> texts) {

@@ -19,7 +19,6 @@ public final class SharedMemory implements StreamBudget.Memory {
   private final File directory;
   private final File base;
   private final MemoryLimit limit;
-  private volatile boolean isLimited;
 
   /** What files without a claim took at startup. Later, they cannot be told from the buffers. */
   private volatile long foreignBytes;
@@ -44,16 +43,12 @@ public final class SharedMemory implements StreamBudget.Memory {
     long total = base.getTotalSpace();
     long foreign = Math.min(foreignBytes, total - free());
     foreignBytes = foreign;
-    long room = limit.room();
-    // The other drivers of the host have limits of their own.
-    long allowed = room < total ? room + claimedByOthers() : total;
-    isLimited = allowed < total - foreign;
-    return Math.min(allowed, total - foreign);
+    return total - foreign;
   }
 
-  /** Returns whether the memory limit, and not the file system, has set the last capacity. */
-  boolean isLimited() {
-    return isLimited;
+  @Override
+  public long room() {
+    return limit.room();
   }
 
   @Override

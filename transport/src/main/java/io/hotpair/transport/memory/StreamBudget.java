@@ -29,6 +29,9 @@ public final class StreamBudget {
 
   private static final long STALE_NS = TimeUnit.SECONDS.toNanos(1);
 
+  /** Reading the memory limit allocates, and the heap grows slowly. */
+  private static final long ROOM_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
+
   /** New clients leave this fraction to connected ones, for reconnections and longer answers. */
   private static final int HEADROOM_DIVISOR = 8;
 
@@ -46,6 +49,9 @@ public final class StreamBudget {
   interface Memory {
     /** Returns the space for all of the host's drivers. */
     long capacity();
+
+    /** Returns what the process's memory limit leaves for this driver. It is slow. */
+    long room();
 
     /** Returns the space that is unwritten now. */
     long free();
@@ -125,19 +131,27 @@ public final class StreamBudget {
   private long capacity;
   private long claimedByOthers;
   private long sampledNs;
+  private volatile long roomSampledNs;
+  private volatile long room;
   private volatile boolean isFull;
+  private volatile boolean isAtLimit;
 
   public StreamBudget(BufferNeed.Reserves reserves, Memory memory, NanoClock clock) {
     this.reserves = reserves;
     this.memory = memory;
     this.clock = clock;
     sampledNs = clock.nanoTime() - STALE_NS;
+    roomSampledNs = clock.nanoTime() - ROOM_INTERVAL_NS;
   }
 
   /** Frees the leases of unmapped buffers, and rereads the file system. */
   public void sample() {
     long newCapacity = memory.capacity();
     long others = memory.claimedByOthers();
+    if (clock.nanoTime() - roomSampledNs >= ROOM_INTERVAL_NS) {
+      room = memory.room();
+      roomSampledNs = clock.nanoTime();
+    }
     synchronized (this) {
       capacity = newCapacity;
       claimedByOthers = others;
@@ -154,6 +168,14 @@ public final class StreamBudget {
    */
   boolean isFull() {
     return isFull;
+  }
+
+  /**
+   * Returns whether the memory limit forbids new sessions. It refuses no stream, because the room
+   * shrinks as the heap grows, and a restarted node must still serve the open sessions.
+   */
+  boolean isAtLimit() {
+    return isAtLimit;
   }
 
   /**
@@ -199,7 +221,7 @@ public final class StreamBudget {
     int termLength = DriverSettings.WIDE_TERM_LENGTH;
     boolean isAmple =
         hasRoom(Pool.ANSWERS, 0, termLength)
-            && (wideStreams + 1) * WIDE_BYTES <= capacity / WIDE_DIVISOR
+            && (wideStreams + 1) * WIDE_BYTES <= Math.min(capacity, room) / WIDE_DIVISOR
             && leased.ofClients() + ANSWER_BYTES <= clientLimit(leased, false);
     Lease lease = isAmple ? lease(Pool.ANSWERS, 0, termLength) : null;
     if (lease != null) {
@@ -296,6 +318,12 @@ public final class StreamBudget {
     long clients = inUse.ofClients();
     isFull =
         clients > reserves.firstClient() && clients + BufferNeed.CLIENT > clientLimit(inUse, false);
+    long left = room - claimWithoutClients(inUse);
+    isAtLimit =
+        clients > reserves.firstClient()
+            && clients + BufferNeed.CLIENT
+                > Math.max(
+                    reserves.clients(Math.min(capacity, room)), left - left / HEADROOM_DIVISOR);
   }
 
   private long clientLimit(Total total, boolean isConnected) {

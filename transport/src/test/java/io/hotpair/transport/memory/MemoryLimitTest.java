@@ -1,8 +1,6 @@
 package io.hotpair.transport.memory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,11 +52,9 @@ class MemoryLimitTest {
     write("sys/fs/cgroup/memory/memory.limit_in_bytes", 256 * MIB);
     write("sys/fs/cgroup/memory/memory.stat", "rss 1\ntotal_rss " + 200 * MIB);
     SharedMemory memory = new SharedMemory(root.resolve("hotpair-node"), MemoryLimit.of(root));
-    assertEquals(56 * MIB - MemoryLimit.MARGIN, memory.capacity());
-    assertTrue(memory.isLimited());
+    assertEquals(56 * MIB - MemoryLimit.MARGIN, memory.room());
 
-    write("sys/fs/cgroup/memory/memory.limit_in_bytes", 1L << 55);
-    assertTrue(memory.capacity() > 56 * MIB);
-    assertFalse(memory.isLimited());
+    write("sys/fs/cgroup/memory/memory.limit_in_bytes", 512 * MIB);
+    assertEquals(312 * MIB - MemoryLimit.MARGIN, memory.room());
   }
 }

@@ -31,6 +31,7 @@ class StreamBudgetTest implements StreamBudget.Memory {
           .build();
 
   private long capacity = 256 << 20;
+  private long room = Long.MAX_VALUE;
   private long others;
   private long claim;
   private long nowNs;
@@ -238,5 +239,27 @@ class StreamBudgetTest implements StreamBudget.Memory {
   @Override
   public void claim(long bytes) {
     claim = bytes;
+  }
+
+  @Test
+  void shouldRefuseOnlyNewSessionsAtTheMemoryLimit() {
+    room = 128 << 20;
+    int accepted = 0;
+    while (budget.lease(Pool.INGRESS, accepted, TERM) != null
+        && leaseAnswers() != null
+        && !budget.isAtLimit()) {
+      accepted++;
+    }
+    assertEquals(12, accepted);
+
+    room = 0; // the heap has grown before a restart
+    budget = budgetOf(BufferNeed.ofNode(TOPOLOGY));
+    assertTrue(fill(Pool.INGRESS, TERM).size() > accepted);
+    assertTrue(budget.isAtLimit());
+  }
+
+  @Override
+  public long room() {
+    return room;
   }
 }
