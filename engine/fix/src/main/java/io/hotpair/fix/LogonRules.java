@@ -79,10 +79,15 @@ final class LogonRules {
     if (problem != null) {
       return refuse(session, logon, problem);
     }
+    // The last Logon's clock may have been as wrong as the cluster's. No stall lasts that long.
+    boolean isCorrected =
+        session.leadMs == 0
+            && leadMs > TimeUnit.SECONDS.toMillis(SessionPolicy.INITIAL.toleranceS());
     if ((isRequested || session.numbering.isReset())
         && session.isLoggedOn
         && policy.toleranceS() > 0
-        && sentMs < session.logonSentMs) {
+        && sentMs < session.logonSentMs
+        && !isCorrected) {
       // A stalled gateway must not displace a later connection, and a reset hides its low number.
       return refuse(session, logon, "a Logon with a later SendingTime has been accepted");
     }

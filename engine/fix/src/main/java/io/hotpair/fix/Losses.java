@@ -123,7 +123,7 @@ final class Losses {
     // because the fields may differ in precision. A clock that was set back proves nothing.
     return transactMs / 1000 < returnedMs / 1000
         && Timestamps.epochMs(order, SendingTime) >= returnedMs
-        && !session.ids.mayBeOfEarlierDay(transactMs);
+        && !session.ids.mayBeOfEarlierDay(transactMs + session.leadMs);
   }
 
   void write(LongConsumer out) {

@@ -60,6 +60,16 @@ class TimeAheadTest {
   }
 
   @Test
+  void shouldAcceptACounterpartyWhoseClockHadJumpedToo() {
+    logOn(1, 0);
+    served.sleep(TimeUnit.SECONDS.toNanos(DAY_S));
+    LogonAnswer before = logOn(1, 0); // with the new day's reset
+    leadS = DAY_S;
+
+    assertEquals("", logOn(served.next(before), 0).refusal());
+  }
+
+  @Test
   void shouldResetByTheCounterpartysDay() {
     jump(10 * DAY_S);
     logOn(1, 0);
