@@ -8,6 +8,7 @@ import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Finds a client's next address, once its host has lost the current one (N6). Not thread-safe. */
 @NullMarked
@@ -16,6 +17,10 @@ final class AnswerAddress {
 
   private final Topology topology;
   private final String configured;
+
+  /** The address that went away first, until the client is back on it. */
+  private @Nullable InetAddress lost;
+
   private long nextLookNs = System.nanoTime() + INTERVAL_NS;
 
   AnswerAddress(Topology topology, String configured) {
@@ -33,22 +38,28 @@ final class AnswerAddress {
     return true;
   }
 
-  /** Returns the address that replaces the one in {@code endpoint}, if that one has gone. */
+  /**
+   * Returns the address that replaces the one in {@code endpoint}, if that one has gone. A
+   * replacement may be on a network that reaches no node, so it yields to any better choice.
+   */
   Optional<String> successorOf(String endpoint) {
     try {
-      if (isOwn(endpoint.substring(0, endpoint.lastIndexOf(':')))) {
-        return Optional.empty();
+      InetAddress current = InetAddress.getByName(endpoint.substring(0, endpoint.lastIndexOf(':')));
+      if (isOwn(current) && (lost == null || lost.equals(current))) {
+        lost = null;
+        return Optional.empty(); // without a lookup of the nodes' names, which may block
       }
+      lost = lost == null ? current : lost;
       String next = LocalAddresses.forAnswers(topology, configured);
-      return isOwn(next) ? Optional.of(next) : Optional.empty();
+      InetAddress address = InetAddress.getByName(next);
+      return isOwn(address) && !address.equals(current) ? Optional.of(next) : Optional.empty();
     } catch (TransportException | UnknownHostException e) {
       return Optional.empty(); // the network is still down
     }
   }
 
   /** A successful bind would prove nothing on a host with net.ipv4.ip_nonlocal_bind. */
-  private static boolean isOwn(String host) throws UnknownHostException {
-    InetAddress address = InetAddress.getByName(host);
+  private static boolean isOwn(InetAddress address) {
     return address.isLoopbackAddress()
         || address.isAnyLocalAddress()
         || LocalAddresses.interfaceOf(address).isPresent();

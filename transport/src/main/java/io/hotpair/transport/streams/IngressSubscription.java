@@ -9,6 +9,8 @@ import io.aeron.exceptions.RegistrationException;
 import io.hotpair.transport.channel.ChannelSpec;
 import io.hotpair.transport.frame.Reassembly;
 import io.hotpair.transport.message.MessageAdapter;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A node's ingress subscription, which can be closed and reopened without waiting for the driver.
@@ -16,11 +18,16 @@ import io.hotpair.transport.message.MessageAdapter;
  * data that it missed, so clients need not retransmit that data. Not thread-safe.
  */
 final class IngressSubscription implements AutoCloseable {
+  private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+
   private final Aeron aeron;
   private final ChannelSpec spec;
   private final UnavailableImageHandler gone;
   private Subscription subscription;
   private long openingId = Aeron.NULL_VALUE;
+
+  /** When to repeat an opening that has failed. */
+  private OptionalLong retryAtNs = OptionalLong.empty();
 
   /**
    * Wraps a subscription that is already open.
@@ -35,13 +42,14 @@ final class IngressSubscription implements AutoCloseable {
   }
 
   void open() {
-    if (subscription == null && openingId == Aeron.NULL_VALUE) {
+    if (subscription == null && openingId == Aeron.NULL_VALUE && retryAtNs.isEmpty()) {
       openingId = aeron.asyncAddSubscription(spec.channel(), spec.streamId(), image -> {}, gone);
     }
   }
 
   @Override
   public void close() {
+    retryAtNs = OptionalLong.empty();
     if (openingId != Aeron.NULL_VALUE) {
       aeron.asyncRemoveSubscription(openingId);
       openingId = Aeron.NULL_VALUE;
@@ -61,6 +69,10 @@ final class IngressSubscription implements AutoCloseable {
   }
 
   private boolean isOpened() {
+    if (retryAtNs.isPresent() && System.nanoTime() - retryAtNs.getAsLong() >= 0) {
+      retryAtNs = OptionalLong.empty();
+      open();
+    }
     if (openingId == Aeron.NULL_VALUE) {
       return false;
     }
@@ -69,7 +81,10 @@ final class IngressSubscription implements AutoCloseable {
     } catch (RegistrationException e) {
       openingId = Aeron.NULL_VALUE;
       if (e.errorCode() != ErrorCode.RESOURCE_TEMPORARILY_UNAVAILABLE) {
-        throw Opener.refused(Opener.SUBSCRIPTION, spec, e);
+        // The channel was open before, so its interface is probably being recreated (N6).
+        aeron.context().errorHandler().onError(e);
+        retryAtNs = OptionalLong.of(System.nanoTime() + RETRY_NS);
+        return false;
       }
       // A driver with its own threads may still be closing the previous socket. Try again.
       open();

@@ -270,11 +270,13 @@ public final class OutputSender {
     }
     Subscriber known = byId.get(request.followerId());
     if (known != null && !known.latest.responseChannel().equals(request.responseChannel())) {
-      remove(subscribers.indexOf(known)); // its address has changed (N6)
-      known = null;
+      remove(subscribers.indexOf(known)); // its address has changed, and it keeps its place (N6)
+      countServed();
+      onNewSubscriber(request, known.refusal == null ? null : whyNoRoom(request), nowNs);
+      return;
     }
     if (known == null) {
-      onNewSubscriber(request, nowNs);
+      onNewSubscriber(request, whyNoRoom(request), nowNs);
       return;
     }
     known.heardNs = nowNs;
@@ -285,8 +287,7 @@ public final class OutputSender {
     settle(known);
   }
 
-  private void onNewSubscriber(FollowRequest request, long nowNs) {
-    String noRoom = whyNoRoom(request);
+  private void onNewSubscriber(FollowRequest request, String noRoom, long nowNs) {
     boolean isServed = request.ask() > 0; // another node serves it, and it can be added here later
     if (noRoom != null && (isServed || subscribers.size() >= maxFollowers + MAX_REFUSED)) {
       return;

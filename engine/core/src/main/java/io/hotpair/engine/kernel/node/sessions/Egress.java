@@ -151,13 +151,15 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
     stated.add(sessionId, responseStreamId, responseChannel);
   }
 
-  /** Sends a session's answers to its client's new address. The client requests what it lacks. */
+  /**
+   * Sends a session's answers to its client's new address. The client requests what it lacks. A
+   * full node does so too, because the old stream becomes free.
+   */
   private void redirect(StatedAddresses.Stated to) {
     SessionEgress egress = egresses.get(to.sessionId());
     if (egress != null
         && egress.session().responseStreamId() == to.responseStreamId()
-        && !egress.responseChannel().equals(to.responseChannel())
-        && sharedRole.clientRefusalReason(to.responseStreamId(), to.responseChannel()) == null) {
+        && !egress.responseChannel().equals(to.responseChannel())) {
       lastAnswered = null;
       close(egress);
       open(egress.session(), to.responseChannel());

@@ -120,6 +120,11 @@ class NewAddressIT implements AnswerListener, OutputListener {
       lab.runOn("client", "ip", "addr", "add", NEW_ADDRESS + "/24", "dev", "eth0");
       trade();
 
+      if (settings.get(Setting.CHANNEL).equals("unicast")) {
+        leaveOnlyAnotherNetworkForAWhile();
+        trade();
+      }
+
       // A restarted node has only the address with which the session has opened.
       processes.kill("0");
       trade();
@@ -128,6 +133,16 @@ class NewAddressIT implements AnswerListener, OutputListener {
       processes.kill("1");
       trade();
     }
+  }
+
+  private void leaveOnlyAnotherNetworkForAWhile() {
+    lab.runOn("client", "ip", "link", "add", "office", "up", "type", "veth", "peer", "name", "end");
+    lab.runOn("client", "ip", "link", "set", "end", "up");
+    lab.runOn("client", "ip", "addr", "add", "192.168.99.4/24", "dev", "office");
+    lab.runOn("client", "ip", "route", "replace", "default", "dev", "office");
+    lab.runOn("client", "ip", "addr", "flush", "dev", "eth0");
+    Await.await("the move", this::poll, () -> warnings.toString().contains("192.168.99.4"));
+    lab.runOn("client", "ip", "addr", "add", NEW_ADDRESS + "/24", "dev", "eth0");
   }
 
   private void trade() {
