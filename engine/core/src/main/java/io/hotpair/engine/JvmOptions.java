@@ -103,6 +103,7 @@ public final class JvmOptions {
    */
   public static void requireAll() {
     requireBuffers();
+    NodeLibraries.requireChronicle();
     Module chronicle = OS.class.getModule();
     require(Object.class.getModule().isOpen("java.lang.reflect", chronicle), chronicle);
     NativeAccess.require();

@@ -26,7 +26,9 @@ public final class SupportedLibraries {
     List<Library> others =
         Stream.of(CLIENT, DRIVER).filter(jar -> !isSupportedAeron(jar.version())).toList();
     if (!others.isEmpty()) {
-      throw Library.refusal(others, "Aeron " + AERON_MINOR + ".x", null);
+      throw new TransportException(
+          Library.refusal(others, "Aeron " + AERON_MINOR + ".x", null).getMessage()
+              + " To keep your own Aeron, depend on hotpair-core-shaded instead of hotpair-core.");
     }
     requireAgrona(
         Library.has("org.agrona.concurrent.UnsafeBuffer", "putLongRelease", int.class, long.class));

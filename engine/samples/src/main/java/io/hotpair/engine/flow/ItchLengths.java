@@ -9,8 +9,10 @@ final class ItchLengths {
 
   static final int MAX_LENGTH = 50;
 
-  /** Enough bytes for ten messages, which no text resembles by chance. */
-  static final int SAMPLE_LENGTH = 10 * MAX_LENGTH;
+  /** No text resembles this many messages by chance. */
+  private static final int SAMPLE_MESSAGES = 5;
+
+  static final int SAMPLE_LENGTH = SAMPLE_MESSAGES * MAX_LENGTH;
 
   private ItchLengths() {}
 
@@ -18,10 +20,11 @@ final class ItchLengths {
   static boolean areOmitted(byte[] start, int available) {
     int end = Math.min(available, SAMPLE_LENGTH);
     int at = 0;
-    while (at < end && length(start[at]) != UNKNOWN) {
+    int messages = 0;
+    for (; at < end && length(start[at]) != UNKNOWN; messages++) {
       at += length(start[at]);
     }
-    boolean isWhole = end == SAMPLE_LENGTH ? at >= end : at == end;
+    boolean isWhole = messages >= SAMPLE_MESSAGES || at == end;
     return isWhole && IntStream.range(0, end).anyMatch(i -> start[i] == 0);
   }
 

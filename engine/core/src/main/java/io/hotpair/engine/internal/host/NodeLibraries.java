@@ -6,6 +6,7 @@ import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.transport.TransportException;
 import io.hotpair.transport.driver.Library;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,6 +62,15 @@ public final class NodeLibraries {
           Trial.OTHERS,
           "Chronicle jars that fit together, but a trial failed with " + Trial.MISMATCH,
           Trial.MISMATCH);
+    }
+  }
+
+  /** Throws if Chronicle is excluded, as the manual suggests for a client. Initializes nothing. */
+  public static void requireChronicle() {
+    if (NodeLibraries.class.getClassLoader().getResource("net/openhft/chronicle/core/OS.class")
+        == null) {
+      throw new TransportException(
+          "a node needs Chronicle Queue, which only a client may exclude. Remove the exclusion of net.openhft from your build");
     }
   }
 

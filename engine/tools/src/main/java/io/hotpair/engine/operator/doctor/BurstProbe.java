@@ -74,6 +74,6 @@ final class BurstProbe {
             HostChecks.OFFLOADS,
             flow
                 + " loses bursts, although single datagrams arrive. A preloaded library such as VMA"
-                + " or XLIO does that. Set hotpair.udp.offloads = false on the sender.");
+                + " or XLIO does that. Set hotpair.udp.offloads = false on this host.");
   }
 }
