@@ -18,6 +18,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ChannelAdvice {
   private static final String GENERAL = "check the addresses and ports in the settings";
+  private static final String UNICAST =
+      "this process uses multicast, but the port's owner does not. If that is your cluster, as with"
+          + " 'hotpair dev', set hotpair.channel = unicast here too (-Dhotpair.channel=unicast)";
+  private static final String OTHER_PORT =
+      "stop the process that uses the port, or choose another hotpair.port.base below the ephemeral"
+          + " ports (net.ipv4.ip_local_port_range)";
 
   private ChannelAdvice() {}
 
@@ -42,13 +48,18 @@ final class ChannelAdvice {
         : "the address does not belong to this host: correct the host in the settings";
   }
 
+  /** Returns whether another socket has the port, so that waiting for an interface is futile. */
+  static boolean isPortTaken(String uri) {
+    return of(uri, true).endsWith(OTHER_PORT);
+  }
+
   private static String ofPort(InetSocketAddress address, boolean isShared) {
     try (DatagramChannel socket = DatagramChannel.open()) {
       socket.setOption(StandardSocketOptions.SO_REUSEADDR, isShared).bind(address);
       return GENERAL;
     } catch (BindException e) {
-      return "stop the process that uses the port, or choose another hotpair.port.base below the"
-          + " ephemeral ports (net.ipv4.ip_local_port_range)";
+      // Multicast sockets share their port, so another multicast process cannot be the cause.
+      return isShared ? UNICAST + ". Otherwise " + OTHER_PORT : OTHER_PORT;
     } catch (IOException e) {
       return GENERAL;
     }

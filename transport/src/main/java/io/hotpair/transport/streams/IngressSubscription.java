@@ -81,6 +81,9 @@ final class IngressSubscription implements AutoCloseable {
     } catch (RegistrationException e) {
       openingId = Aeron.NULL_VALUE;
       if (e.errorCode() != ErrorCode.RESOURCE_TEMPORARILY_UNAVAILABLE) {
+        if (ChannelAdvice.isPortTaken(spec.channel())) {
+          throw Opener.refused(Opener.SUBSCRIPTION, spec, e);
+        }
         // The channel was open before, so its interface is probably being recreated (N6).
         aeron.context().errorHandler().onError(e);
         retryAtNs = OptionalLong.of(System.nanoTime() + RETRY_NS);
