@@ -122,6 +122,14 @@ public final class Recoveries {
     }
   }
 
+  /** A site that is lost just after it has kept its history returns as a rival (R7). */
+  void resolveConflict() {
+    sim.require(() -> isSettled() || isBlockedBy(sim.watchdog(), Reason.TimelineConflict.class));
+    if (!isSettled()) {
+      promoteWithoutFurtherLoss(primary().id(), sim.watchdog());
+    }
+  }
+
   void bringBack() {
     while (!returns.isEmpty()) {
       returns.remove(random.below(returns.size())).run();

@@ -154,6 +154,7 @@ public final class SiteChanges {
   public void loseSites() {
     Recoveries recoveries = new Recoveries(sim, random);
     recoveries.fsyncRegularly();
+    boolean wasKept = false;
     for (int incidents = 1 + random.below(3); incidents > 0; incidents--) {
       sim.runFor(random.about(MEAN_PAUSE_NS));
       recoveries.settle();
@@ -169,7 +170,11 @@ public final class SiteChanges {
       recoveries.loseSite(lost);
       forEachLink(sim.network()::reconnect);
       recoveries.bringBack();
-      if (random.happens(0.5)) {
+      if (wasKept) {
+        recoveries.resolveConflict();
+      }
+      wasKept = random.happens(0.5);
+      if (wasKept) {
         recoveries.keepHistory();
       }
     }
