@@ -33,7 +33,8 @@ public record ShownPair(String component, Settings settings, List<String> hostNa
   private static final int MAX_PORT = 0xFFFF;
 
   /** Replaces every start command in a development cluster. */
-  private static final String SUPERVISED = "# hotpair dev restarts it";
+  private static final String SUPERVISED =
+      "# resume it if it is at a breakpoint or stopped; hotpair dev restarts a killed process";
 
   /** Returns the clusters that a command's options select. */
   public static List<ShownPair> of(SettingsOptions options) {
