@@ -146,8 +146,8 @@ public enum Setting {
       "hotpair.udp.offloads",
       FLAG,
       "true",
-      "Whether this process lets the kernel send and receive several datagrams in one call.",
-      "a kernel-bypass library such as VMA, XLIO or OpenOnload is preloaded: set it to false"),
+      "Whether this process lets the kernel send and receive several datagrams in one call."
+          + " Set it to false if a kernel-bypass library such as VMA, XLIO or OpenOnload is preloaded."),
   AERON_DIR(
       Task.NETWORK,
       "hotpair.aeron.dir",
@@ -516,6 +516,14 @@ public enum Setting {
           + "suspects a node that is behind another node and has made no progress for this "
           + "long. A link between two members may hold up commits for a sixteenth of this time,"
           + " but at least for 60 ms and for `hotpair.patience.floor.us`. 0 disables both checks."),
+  SUSPECT_SILENT(
+      Task.EXPERT,
+      "hotpair.suspect.silent",
+      FLAG,
+      "true",
+      "Whether the watchdog suspects a silent node. If not, clients wait for a frozen node or a lost"
+          + " host without a limit, and only a node that exits or restarts is replaced."
+          + " `hotpair dev --debug` turns it off."),
   STALL_TIMEOUT_MS(
       Task.EXPERT,
       "hotpair.stall.timeout.ms",

@@ -115,6 +115,7 @@ public record WatchdogSettings(
         .patienceMargin(settings.getDouble(Setting.PATIENCE_MARGIN))
         .patienceQuantile(settings.getDouble(Setting.PATIENCE_QUANTILE))
         .startPatienceNs(startNs)
+        .suspectsSilence(settings.getBoolean(Setting.SUSPECT_SILENT))
         .ownStallNs(Math.max(2 * heartbeatNs, Math.min(MOST_STALL_NS, floorNs / 2)))
         .progressTimeoutNs(
             progressNs == 0

@@ -31,6 +31,23 @@ class EndedProcessTest {
   }
 
   @Test
+  void shouldReplaceOnlyAnExitedNodeIfSilenceIsNotSuspected() {
+    FakeCluster debugged =
+        new FakeCluster(2, FakeCluster.timings().suspectsSilence(false).progressTimeoutNs(0));
+    debugged.makeAllHot();
+    View before = debugged.view();
+
+    debugged.node(0).kill();
+    debugged.run(10_000 * MS);
+    assertEquals(before, debugged.view());
+    assertTrue(debugged.watchdog.isCalm(debugged.nowNs));
+
+    debugged.watchdog.onProcess(0, 1, true, debugged.nowNs);
+    debugged.run(PATIENCE_NS);
+    assertEquals(1, debugged.view().primaryId());
+  }
+
+  @Test
   void shouldKeepANodeThatSendsHeartbeatsAfterAReportedExit() {
     View before = cluster.view();
     cluster.watchdog.onProcess(0, 1, true, cluster.nowNs);

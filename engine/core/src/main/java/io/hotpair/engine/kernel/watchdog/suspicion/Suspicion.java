@@ -172,7 +172,7 @@ public final class Suspicion {
   private boolean judge(NodeWatch node, View view, long nowNs) {
     long silentNs = clock.at(nowNs) - node.heardAtAudibleNs();
     boolean isEarly = silentNs <= timings.patienceFloorNs() && !node.hasEnded();
-    if (node.isSuspected() || isEarly) {
+    if (node.isSuspected() || isEarly || mayBeSilent(node)) {
       return false;
     }
     long patienceNs = patienceNs(node, nowNs);
@@ -194,6 +194,10 @@ public final class Suspicion {
     long incarnation = node.report().incarnation();
     events.suspected(node.nodeId(), incarnation, wallSilentNs, patienceNs, nowNs);
     return true;
+  }
+
+  private boolean mayBeSilent(NodeWatch node) {
+    return !timings.suspectsSilence() && node.isHeard() && !node.hasEnded();
   }
 
   /**
@@ -225,6 +229,7 @@ public final class Suspicion {
     for (NodeWatch node : nodes.all()) {
       if (node.isPresent()
           && !node.isPaced()
+          && !mayBeSilent(node)
           && (node.hasEnded() || nowNs - node.heardAtNs() > calmNs)) {
         return false;
       }

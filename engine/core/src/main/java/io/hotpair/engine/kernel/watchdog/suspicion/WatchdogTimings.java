@@ -24,6 +24,7 @@ public final class WatchdogTimings {
   private long noteIntervalNs = 1_000_000_000L;
   private long takeoverPatienceNs = 1_000_000_000L;
   private long warmUpNs = 500_000_000;
+  private boolean suspectsSilence = true;
 
   /**
    * Validates the settings and the relations between them.
@@ -321,5 +322,15 @@ public final class WatchdogTimings {
   /** Returns the longest time that a starting watchdog warms up. The default is 500 ms. */
   public long warmUpNs() {
     return warmUpNs;
+  }
+
+  /** Sets whether silence alone makes a running node suspected. A debugger silences a node. */
+  public WatchdogTimings suspectsSilence(boolean value) {
+    suspectsSilence = value;
+    return this;
+  }
+
+  boolean suspectsSilence() {
+    return suspectsSilence;
   }
 }
