@@ -20,7 +20,8 @@ final class SmallerCommands {
           "\\./hotpair (journal|journal diff|node)", // only mentioned in prose
           "(git|mvn|export) .*", // the build that this test is part of, and docs/tally/run
           "\\.ci/.*", // runs this test
-          "\"\\$HOTPAIR/hotpair\" .*", // .ci/tutorial.py
+          "\"\\$HOTPAIR/hotpair\" .*", // .ci/tutorial.py, DebuggingIT
+          "jdb .*|HOTPAIR_JAVA_OPTIONS=-agentlib.* --pause", // DebuggingIT
           "(java|keytool) .*", // docs/tally/run, FixGatewayIT, FixAccessIT
           "(tar|ln|useradd|install|cp|systemctl daemon-reload).*", // need root; ArchiveIT
           "\\./hotpair cache", // needs the real script: ArchiveIT

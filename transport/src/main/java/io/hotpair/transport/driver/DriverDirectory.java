@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.BufferUtil;
@@ -61,7 +62,7 @@ public final class DriverDirectory implements AutoCloseable {
         Files.createDirectories(base);
       }
       Path real = base.toRealPath();
-      removeStaleDirectories(real, prefix);
+      removeStaleDirectories(real, found -> found.group(2).equals(prefix));
       String unique = UUID.randomUUID().toString().substring(0, 8);
       Path path = real.resolve(prefix + ProcessHandle.current().pid() + "-" + unique);
       return new DriverDirectory(path, ProcessLock.hold(lockOf(path)));
@@ -86,18 +87,23 @@ public final class DriverDirectory implements AutoCloseable {
     return name.matches() && name.group(3).equals(pid) && ProcessLock.isHeld(lockOf(directory));
   }
 
+  /** Removes the directories of a killed process, which will not be launched again. */
+  public static void removeLeftBy(Path base, long pid) {
+    removeStaleDirectories(base, found -> found.group(3).equals(Long.toString(pid)));
+  }
+
   private static Path lockOf(Path directory) {
     return directory.resolveSibling(directory.getFileName() + ".lock");
   }
 
-  private static void removeStaleDirectories(Path base, String prefix) {
+  private static void removeStaleDirectories(Path base, Predicate<Matcher> isChosen) {
     File[] entries = base.toFile().listFiles();
     if (entries == null) {
       return;
     }
     for (File entry : entries) {
       Matcher matcher = NAME.matcher(entry.getName());
-      if (matcher.matches() && matcher.group(2).equals(prefix)) {
+      if (matcher.matches() && isChosen.test(matcher)) {
         File directory = new File(entry.getParentFile(), matcher.group(1));
         Path lock = lockOf(directory.toPath());
         if (Files.exists(lock)) {

@@ -7,6 +7,7 @@ import io.hotpair.engine.internal.host.NativeAccess;
 import io.hotpair.engine.internal.host.OutOfMemory;
 import io.hotpair.engine.internal.operator.NotDoneException;
 import io.hotpair.engine.internal.text.Spelling;
+import io.hotpair.engine.internal.text.StackTraces;
 import io.hotpair.engine.kernel.node.pipeline.ReplayMismatchException;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
@@ -16,6 +17,7 @@ import io.hotpair.journal.disk.Shortage;
 import io.hotpair.journal.disk.SystemError;
 import io.hotpair.transport.TransportException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -23,8 +25,8 @@ import java.util.regex.Pattern;
 import picocli.CommandLine;
 
 /**
- * Prints each error as one line. A stack trace is added only for unexpected errors, which indicate
- * a bug.
+ * Prints each error as one line. A stack trace follows only if the user's code has thrown, or if
+ * the error is unexpected and thus indicates a bug.
  */
 public final class OneLineErrors {
   /** The exit code that shells report for a process terminated by SIGINT. */
@@ -37,7 +39,7 @@ public final class OneLineErrors {
   /** Reports an invalid option, and returns the exit code. */
   public static int onWrongParameter(CommandLine.ParameterException error, String[] arguments) {
     CommandLine command = error.getCommandLine();
-    String problem = unknownCommand(error).orElseGet(() -> line(error));
+    String problem = unknownCommand(error).orElseGet(() -> line(error) + meantOption(error));
     print(command, problem + "; see '" + command.getCommandSpec().qualifiedName() + " --help'");
     return CommandLine.ExitCode.USAGE;
   }
@@ -61,11 +63,31 @@ public final class OneLineErrors {
                 .orElse(""));
   }
 
+  /** Names the option that a mistyped one resembles most, if there is one. */
+  private static String meantOption(CommandLine.ParameterException error) {
+    if (!(error instanceof CommandLine.UnmatchedArgumentException unmatched)) {
+      return "";
+    }
+    List<String> names =
+        error.getCommandLine().getCommandSpec().options().stream()
+            .filter(option -> !option.hidden())
+            .map(CommandLine.Model.OptionSpec::longestName)
+            .toList();
+    // Without the dashes, because they would count as two matching letters.
+    List<String> words = names.stream().map(name -> name.replaceFirst("^-+", "")).toList();
+    return unmatched.getUnmatched().stream()
+        .filter(typed -> typed.startsWith("-"))
+        .flatMap(typed -> Spelling.nearest(typed.replaceAll("^-+|=.*", ""), words).stream())
+        .findFirst()
+        .map(word -> " (did you mean '" + names.get(words.indexOf(word)) + "'?)")
+        .orElse("");
+  }
+
   /** Reports an exception from a command, and returns the exit code. */
   public static int onFailure(
       Exception error, CommandLine command, CommandLine.ParseResult parseResult) {
     if (error instanceof SettingsException refusal) {
-      print(command, line(error));
+      print(command, line(error) + traceOf(error));
       boolean isServer = command.getCommand() instanceof Subcommand each && each.isServer();
       return isServer && refusal.isRetryable()
           ? CommandLine.ExitCode.SOFTWARE
@@ -76,7 +98,9 @@ public final class OneLineErrors {
       return INTERRUPTED_EXIT;
     }
     if (hasUserMessage(error) || outOfMemoryIn(error) != null) {
-      print(command, describe(error));
+      print(command, describe(error) + traceOf(error));
+    } else if (!traceOf(error).isEmpty()) {
+      print(command, "the service has thrown " + describe(error) + traceOf(error));
     } else {
       print(command, "unexpected error: " + error);
       error.printStackTrace(command.getErr());
@@ -142,6 +166,13 @@ public final class OneLineErrors {
       return advice;
     }
     return line(error).contains(advice) ? line(error) : line(error) + "; " + advice;
+  }
+
+  /** Returns the lines that follow a message if the user's code has thrown, or an empty string. */
+  public static String traceOf(Throwable error) {
+    return error instanceof CommandException failure && !failure.trace().isEmpty()
+        ? failure.trace()
+        : StackTraces.indented(StackTraces.ofUser(error));
   }
 
   private static String line(Throwable error) {

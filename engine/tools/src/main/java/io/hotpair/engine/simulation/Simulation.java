@@ -7,6 +7,7 @@ import io.hotpair.engine.lab.simulator.SeedRange;
 import io.hotpair.engine.lab.simulator.SimRunResult;
 import io.hotpair.engine.lab.simulator.Simulator;
 import io.hotpair.engine.lab.simulator.plan.SimulationOptions;
+import io.hotpair.engine.lab.simulator.service.ServiceFaults;
 import io.hotpair.engine.lab.simulator.service.UserOperations;
 import io.hotpair.engine.lab.simulator.service.UserService;
 import io.hotpair.engine.service.OperationGenerator;
@@ -102,8 +103,8 @@ public final class Simulation {
    * reached.
    *
    * @throws AssertionError if an invariant is violated. The message contains the seed, the
-   *     invariant, the minimized faults and operations, and the last events. Also thrown if {@code
-   *     readSnapshot} keeps part of an instance's earlier state.
+   *     invariant, the minimized faults and operations, and the differing results or the last
+   *     events. Also thrown if {@code readSnapshot} keeps part of an instance's earlier state.
    * @throws IllegalStateException if the supplier returns the same instance twice.
    */
   public void run() {
@@ -120,7 +121,8 @@ public final class Simulation {
     for (long seed = from; seed < from + range.count(); seed++) {
       SimRunResult result = Simulator.trace(seed, options, 0);
       if (result.isFailed()) {
-        throw failure(MinimizedRun.of(result, options, EVENTS));
+        throw failure(
+            MinimizedRun.of(result, options, EVENTS, MinimizedRun.TIME_LIMIT), userService);
       }
     }
     for (String warning : userService.operations().warnings()) {
@@ -128,7 +130,7 @@ public final class Simulation {
     }
   }
 
-  private AssertionError failure(MinimizedRun least) {
+  private AssertionError failure(MinimizedRun least, UserService user) {
     SimRunResult result = least.result();
     return new AssertionError(
         "seed "
@@ -139,8 +141,9 @@ public final class Simulation {
             + result.violation().getMessage()
             + "\n"
             + least
-            + "\n"
-            + String.join("\n", result.trace()),
+            + (ServiceFaults.includes(result.violation())
+                ? ServiceFaults.explain(result.violation(), user)
+                : "\n" + String.join("\n", result.trace())),
         result.violation());
   }
 }

@@ -219,4 +219,15 @@ class BadInputTest {
   void shouldSuggestACommandForAMistypedOne(String typed, String meant) {
     CommandRun.assertRefused(2, CommandRun.of(typed.split(" ")), "did you mean '" + meant + "'?");
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "dev --servce x, --service",
+    "dev --frsh, --fresh",
+    "drill --servise=3, --service",
+    "journal replay . --to-seq 3, --to-sequence"
+  })
+  void shouldSuggestAnOptionForAMistypedOne(String typed, String meant) {
+    CommandRun.assertRefused(2, CommandRun.of(typed.split(" ")), "did you mean '" + meant + "'?");
+  }
 }

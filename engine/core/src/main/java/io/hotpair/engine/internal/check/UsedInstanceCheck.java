@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.check;
 
+import io.hotpair.engine.internal.text.StackTraces;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
@@ -241,7 +242,7 @@ public final class UsedInstanceCheck {
     } catch (Difference | UncheckedIOException e) {
       throw e;
     } catch (RuntimeException | AssertionError e) {
-      throw new Difference("throws " + e + " " + when, e);
+      throw new Difference("throws " + e + StackTraces.placeOf(e) + " " + when, e);
     }
   }
 

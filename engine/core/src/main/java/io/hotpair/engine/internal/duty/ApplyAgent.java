@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.duty;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.internal.text.StackTraces;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.state.CorruptSnapshotException;
 import org.agrona.concurrent.Agent;
@@ -64,7 +65,16 @@ public final class ApplyAgent implements Agent {
 
   private void reportFailedOperation(long sequence, Throwable e) {
     String sender = node.replicated().failedSender();
-    log.event("operationFailed", "sequence", sequence, "why", e.toString(), "sender", sender);
+    log.event(
+        "operationFailed",
+        "sequence",
+        sequence,
+        "why",
+        StackTraces.describe(e),
+        "sender",
+        sender,
+        "trace",
+        StackTraces.of(e));
     log.notices()
         .raise(
             NoticeCode.OPERATION_FAILED,

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.host;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.internal.text.StackTraces;
 import java.util.Arrays;
 import java.util.List;
 
@@ -30,11 +31,21 @@ public final class IsolatedFaults {
         callback
             + " threw "
             + describe(error)
+            + StackTraces.placeOf(error)
             + ". "
             + impact
             + " Fix the callback; the event callbackFailed has the stack trace.";
     if (log.notices().report(NoticeCode.CALLBACK_FAILED, "callback." + callback, text)) {
-      log.event("callbackFailed", "callback", callback, "error", describe(error), "at", at(error));
+      log.event(
+          "callbackFailed",
+          "callback",
+          callback,
+          "error",
+          describe(error),
+          "at",
+          at(error),
+          "trace",
+          StackTraces.of(error));
     }
   }
 
@@ -53,7 +64,7 @@ public final class IsolatedFaults {
   }
 
   private static String describe(Throwable error) {
-    String text = error.toString();
+    String text = StackTraces.describe(error);
     return text.substring(0, Math.min(text.length(), LONGEST_DESCRIPTION));
   }
 

@@ -15,6 +15,9 @@ public interface SnapshotEvents {
   /** Called when taking a snapshot fails. The snapshot is retried after a delay. */
   default void onNotTaken(long sequence, String why) {}
 
+  /** Precedes the report of a failed snapshot or proof. The service may have caused the failure. */
+  default void onThrown(Throwable failure) {}
+
   /** Called when the state replayed for a snapshot differs from the live state. */
   default void onDivergence(SnapshotDivergenceException divergence) {}
 

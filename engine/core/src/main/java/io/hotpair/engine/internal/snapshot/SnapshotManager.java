@@ -276,6 +276,7 @@ public final class SnapshotManager {
   private void onNotTaken(Purpose failed, Throwable cause) {
     running = null;
     isRetentionDue = true;
+    events.onThrown(cause);
     String why = SnapshotException.describe(cause);
     if (cause instanceof ProofFailedException failure) {
       proofFailure = why;

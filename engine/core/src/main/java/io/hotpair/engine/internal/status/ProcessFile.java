@@ -159,6 +159,13 @@ public final class ProcessFile implements AutoCloseable {
     }
   }
 
+  /** Removes the files of a killed process, which will not be started again. */
+  public static void removeLeftBy(long pid) {
+    Written.all().stream()
+        .filter(one -> one.says("pid", Long.toString(pid)) && !one.isAlive())
+        .forEach(Written::delete);
+  }
+
   private static void removeLeftBehind(String name, Path directory) {
     Instant old = Instant.now().minus(LEFT_BEHIND);
     for (Written one : Written.all()) {

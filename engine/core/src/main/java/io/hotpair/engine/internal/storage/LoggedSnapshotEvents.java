@@ -7,7 +7,9 @@ import io.hotpair.engine.internal.snapshot.SnapshotDivergenceException;
 import io.hotpair.engine.internal.snapshot.SnapshotEvents;
 import io.hotpair.engine.internal.snapshot.SnapshotProof;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
+import io.hotpair.engine.internal.text.StackTraces;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Writes a node's snapshot events to its event log. */
@@ -41,6 +43,14 @@ record LoggedSnapshotEvents(AdapterLog log, StorageHealth health) implements Sna
   public void onNotTaken(long sequence, String why) {
     log.event("snapshotFailed", "sequence", sequence, "message", why);
     health.onSnapshotFailed(why);
+  }
+
+  @Override
+  public void onThrown(Throwable failure) {
+    List<String> trace = StackTraces.ofUser(failure);
+    if (!trace.isEmpty()) {
+      log.event("callbackFailed", "callback", "a snapshot", "error", trace.get(0), "trace", trace);
+    }
   }
 
   @Override

@@ -283,6 +283,7 @@ public final class NodeSnapshots implements AutoCloseable {
       long writeNs = clock.nanoTime() - startNs;
       events.onTaken(new Snapshotter.Taken(sequence, header.epoch(), bytes, 0, 0, writeNs));
     } catch (Throwable e) { // whatever the service throws, the shutdown must continue
+      events.onThrown(e);
       events.onNotTaken(sequence, SnapshotException.describe(e));
     } finally {
       if (isInterrupted) {

@@ -267,7 +267,8 @@ public final class DeterminismCheck {
   private void show(Step step, Path file) throws IOException {
     out.println("  at " + where(step.event(), step.number(), file));
     if (step.mistake().isEmpty()) {
-      out.println("  the service throws " + step.failure() + "; both nodes would stop");
+      out.println(
+          "  the service throws " + step.failure() + "; both nodes would stop" + step.trace());
     } else {
       out.println("  the service " + step.mistake());
     }
@@ -344,11 +345,12 @@ public final class DeterminismCheck {
     Optional<Step> failed = TrialTrace.find(first, Step::isFailed);
     if (failed.isPresent()) {
       throw new CommandException(
-          "the service fails at "
-              + where(failed.get().event(), failed.get().number(), operations)
-              + ": "
-              + failed.get().failure()
-              + "; a replica would stop there");
+              "the service fails at "
+                  + where(failed.get().event(), failed.get().number(), operations)
+                  + ": "
+                  + failed.get().failure()
+                  + "; a replica would stop there")
+          .withTrace(failed.get().trace());
     }
   }
 
@@ -356,8 +358,11 @@ public final class DeterminismCheck {
     String where = where(difference.event(), difference.number(), operations);
     out.println("  first " + difference.what() + " that differs: " + where);
     out.println("    < " + shortened(difference.first()));
-    out.println("    > " + shortened(difference.second()));
+    out.println("    > " + shortened(difference.second()) + difference.trace());
     out.println("  look for " + variation.advice());
+    if (different > 1) {
+      out.println("  (fix the first difference above first, because it can cause this one too)");
+    }
     if (difference.what().equals(Difference.SNAPSHOT)) {
       out.println(
           "  (use --no-snapshots if these bytes are not state, such as padding or a map's"

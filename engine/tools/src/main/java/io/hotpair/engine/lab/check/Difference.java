@@ -15,8 +15,10 @@ import java.util.Optional;
  * @param index the position of the call in the first run's trace
  * @param event the reason for the call, as in {@link Step}
  * @param number the operation number, as in {@link Step}
+ * @param trace the stack trace of a failure in the second run, or an empty string
  */
-record Difference(long index, String event, long number, String what, String first, String second) {
+record Difference(
+    long index, String event, long number, String what, String first, String second, String trace) {
   /** The value of {@link #what} when the snapshots of two runs differ. */
   static final String SNAPSHOT = "snapshot";
 
@@ -49,7 +51,7 @@ record Difference(long index, String event, long number, String what, String fir
         Step found = Step.read(other);
         if (isFromSnapshot) {
           if (found.isFailed()) {
-            return of(found, "failure", "none", found.failure());
+            return ofFailure(found, "", found);
           }
           found = Step.read(other);
           while (expected != null && !expected.event().equals(TrialTrace.HALF_WAY)) {
@@ -78,7 +80,7 @@ record Difference(long index, String event, long number, String what, String fir
         return of(one, "call", one.event(), other == null ? "none" : other.event());
       }
       if (!one.failure().equals(other.failure())) {
-        return of(one, "failure", orNone(one.failure()), orNone(other.failure()));
+        return ofFailure(one, one.failure(), other);
       }
       if (!Arrays.equals(one.answer(), other.answer())) {
         if (one.event().equals(ServiceRun.OPERATION)) {
@@ -109,7 +111,19 @@ record Difference(long index, String event, long number, String what, String fir
     }
 
     private Optional<Difference> of(Step at, String what, String one, String other) {
-      return Optional.of(new Difference(index, at.event(), at.number(), what, one, other));
+      return Optional.of(new Difference(index, at.event(), at.number(), what, one, other, ""));
+    }
+
+    private Optional<Difference> ofFailure(Step at, String failure, Step other) {
+      return Optional.of(
+          new Difference(
+              index,
+              at.event(),
+              at.number(),
+              "failure",
+              orNone(failure),
+              orNone(other.failure()),
+              other.trace()));
     }
   }
 

@@ -12,6 +12,7 @@ import java.io.IOException;
  * @param number the number of this operation, or of the previous operation if the call has another
  *     reason
  * @param failure the exception as text, or an empty string if the service did not throw
+ * @param trace the exception's indented stack trace, or an empty string
  * @param mistake the first misuse of a buffer that a replica would survive, or an empty string
  * @param answer the answer to an operation, or the fingerprint of a snapshot
  * @param outputs the outputs, in the format of {@link io.hotpair.engine.process.standalone.Effects}
@@ -20,6 +21,7 @@ record Step(
     String event,
     long number,
     String failure,
+    String trace,
     String mistake,
     byte[] answer,
     byte[] outputs,
@@ -28,6 +30,7 @@ record Step(
     out.writeUTF(event);
     out.writeLong(number);
     out.writeUTF(failure);
+    out.writeUTF(trace);
     out.writeUTF(mistake);
     out.writeInt(answer.length);
     out.write(answer);
@@ -47,7 +50,14 @@ record Step(
     return event.isEmpty()
         ? null
         : new Step(
-            event, in.readLong(), in.readUTF(), in.readUTF(), bytes(in), bytes(in), in.readLong());
+            event,
+            in.readLong(),
+            in.readUTF(),
+            in.readUTF(),
+            in.readUTF(),
+            bytes(in),
+            bytes(in),
+            in.readLong());
   }
 
   private static byte[] bytes(DataInputStream in) throws IOException {

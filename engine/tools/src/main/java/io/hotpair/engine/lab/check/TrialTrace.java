@@ -1,6 +1,7 @@
 package io.hotpair.engine.lab.check;
 
 import io.hotpair.engine.internal.snapshot.ServiceInstances;
+import io.hotpair.engine.internal.text.StackTraces;
 import io.hotpair.engine.process.loading.ServiceKind;
 import io.hotpair.engine.process.standalone.CallbackCoverage;
 import io.hotpair.engine.process.standalone.Effects;
@@ -28,6 +29,9 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
   private static final String SUMMARY = "summary";
   private static final byte[] NOTHING = {};
   private static final int LONGEST_FAILURE = 1000;
+
+  /** {@link DataOutputStream#writeUTF} takes this many characters of any kind. */
+  private static final int LONGEST_TRACE = 0xFFFF / 3;
 
   private final Path directory;
   private final DataOutputStream out;
@@ -92,7 +96,7 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
         new DataOutputStream(Files.newOutputStream(directory.resolve(SUMMARY)))) {
       file.writeInt(latestVersion());
       file.writeBoolean(watch.hasChanged());
-      file.writeUTF(shortened(run.warning()));
+      file.writeUTF(shortened(run.warning(), LONGEST_TRACE));
       file.writeUTF(String.join(" ", coverage.reached()));
     }
   }
@@ -101,8 +105,8 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
     return Files.exists(directory.resolve(SUMMARY));
   }
 
-  private static String shortened(String text) {
-    return text.substring(0, Math.min(text.length(), LONGEST_FAILURE));
+  private static String shortened(String text, int length) {
+    return text.substring(0, Math.min(text.length(), length));
   }
 
   static Summary summary(Path directory) throws IOException {
@@ -137,9 +141,19 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
         watch.run(event.equals(ServiceRun.OPERATION), call);
       }
       byte[] answer = fingerprint == null ? effects.answer() : fingerprint;
-      step = new Step(event, number, "", mistake, answer, effects.outputs(), service.digest());
-    } catch (RuntimeException | LinkageError | StackOverflowError e) {
-      step = new Step(event, number, shortened(e.toString()), mistake, NOTHING, NOTHING, 0);
+      step = new Step(event, number, "", "", mistake, answer, effects.outputs(), service.digest());
+    } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
+      String trace = shortened(StackTraces.indented(StackTraces.ofUser(e)), LONGEST_TRACE);
+      step =
+          new Step(
+              event,
+              number,
+              shortened(e.toString(), LONGEST_FAILURE),
+              trace,
+              mistake,
+              NOTHING,
+              NOTHING,
+              0);
     }
     try {
       step.write(out);

@@ -18,6 +18,7 @@ import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.plan.InjectedBug;
 import io.hotpair.engine.lab.simulator.plan.RunKind;
 import io.hotpair.engine.lab.simulator.plan.SimulationOptions;
+import io.hotpair.engine.lab.simulator.service.ServiceFaults;
 import io.hotpair.engine.lab.simulator.service.UserOperations;
 import io.hotpair.engine.lab.simulator.service.UserService;
 import io.hotpair.engine.process.loading.ServiceKind;
@@ -43,7 +44,7 @@ import picocli.CommandLine.Option;
     description = {
       "Runs the production code against a simulated network, disks and clocks, and checks most"
           + " invariants after every step. Each seed determines one run with its own faults. With"
-          + " --service or --jar, your service runs alongside the simulator's own.",
+          + " --service or --jar, your service runs alongside the simulator's own. The first fault of your service ends the command, unless you give --trace.",
       "The exit code is 0 only if no run failed (with --breaks: if every injected bug was detected)."
     })
 public final class SimulateCommand extends Subcommand {
@@ -168,6 +169,8 @@ public final class SimulateCommand extends Subcommand {
         failed += finish(batch, queue, reached);
         runs.merge(batch.options().kind(), batch.range().count(), Long::sum);
       }
+    } catch (ServiceFaultShown e) {
+      return 1;
     }
     reached.table().forEach(this::printLine);
     StringJoiner byKind = new StringJoiner(", ");
@@ -230,11 +233,29 @@ public final class SimulateCommand extends Subcommand {
     AtomicLong done = new AtomicLong();
     return result -> {
       if (result.isFailed()) {
-        printLine(oneLine(result, options));
+        onFailed(result, options);
       } else if (done.incrementAndGet() % PROGRESS_INTERVAL == 0) {
         printf("%s: %d of %d seeds%n", options.label(), done.get(), count);
       }
     };
+  }
+
+  private void onFailed(SimRunResult failed, SimulationOptions options) {
+    boolean isTraceAsked = spec.commandLine().getParseResult().hasMatchedOption("--trace");
+    if (isTraceAsked || !ServiceFaults.includes(failed.violation())) {
+      printLine(oneLine(failed, options));
+      return;
+    }
+    printLine(
+        oneLine(failed, options)
+            + ServiceFaults.explain(failed.violation(), options.userService()));
+    printAgain(failed, options);
+    throw new ServiceFaultShown();
+  }
+
+  /** Ends the command. A service's fault fails most seeds alike, which would bury its report. */
+  private static final class ServiceFaultShown extends RuntimeException {
+    private static final long serialVersionUID = 1L;
   }
 
   /** Lets the kinds of run take turns, so that a bug that only the last kind finds shows early. */
@@ -282,7 +303,8 @@ public final class SimulateCommand extends Subcommand {
         kind.open(operations.anyFileFor(kind), 1, UserOperations.MAX_COUNT)) {
       return new UserService(
           kind::newService,
-          new UserOperations(SentOperation.allOf(source), kind.link(), start.copyFor(kind)));
+          new UserOperations(
+              SentOperation.allOf(source), kind.link(), start.copyFor(kind), kind.newCodec()));
     }
   }
 
@@ -305,13 +327,17 @@ public final class SimulateCommand extends Subcommand {
     SimRunResult result = Simulator.trace(failed.seed(), options, events);
     if (result.isFailed()
         && (options.kind() == RunKind.TRANSIENT || options.kind() == RunKind.PERMANENT)) {
-      MinimizedRun least = MinimizedRun.of(result, options, events);
+      MinimizedRun least = MinimizedRun.of(result, options, events, MinimizedRun.TIME_LIMIT);
       result = least.result();
       out().println(oneLine(result, options));
       out().println(least);
     }
     out().println(result.inputs().mix());
     result.trace().forEach(out()::println);
+    printAgain(result, options);
+  }
+
+  private void printAgain(SimRunResult result, SimulationOptions options) {
     printf(
         "again: hotpair simulate --from %d --seeds 1 --kinds %s --nodes %d --watchdogs %d%s --trace 400%n%n",
         result.seed(), options.kind(), options.nodes(), options.watchdogs(), optionsOfTheRun());

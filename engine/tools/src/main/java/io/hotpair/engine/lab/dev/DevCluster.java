@@ -3,6 +3,8 @@ package io.hotpair.engine.lab.dev;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.PortSearch;
+import io.hotpair.engine.internal.status.ProcessFile;
+import io.hotpair.engine.internal.text.StackTraces;
 import io.hotpair.engine.lab.harness.ChildProcess;
 import io.hotpair.engine.lab.harness.PairObserver;
 import io.hotpair.engine.lab.harness.ProcessFleet;
@@ -10,13 +12,17 @@ import io.hotpair.engine.lab.harness.Site;
 import io.hotpair.engine.lab.harness.Testbed;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.Polling;
+import io.hotpair.engine.process.eventlog.LoggedEvent;
+import io.hotpair.transport.driver.DriverDirectory;
+import io.hotpair.transport.driver.MediaDriverContext;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -30,6 +36,7 @@ public final class DevCluster {
   private static final long STEP_MS = 20;
   private static final long RESTART_NS = TimeUnit.SECONDS.toNanos(1);
   private static final long SLOW_START_NS = TimeUnit.SECONDS.toNanos(45);
+  private static final long END_NS = TimeUnit.SECONDS.toNanos(3);
   private static final int PORTS = 100;
 
   /** A clean exit, and the codes for SIGHUP, SIGINT, SIGKILL and SIGTERM. */
@@ -39,6 +46,8 @@ public final class DevCluster {
   private final PairObserver observer;
   private final ProcessFleet fleet;
   private final int consolePort;
+  private final Optional<Debugging> debugging;
+  private final Path driverBase;
   private final Consumer<String> out;
   private final Map<String, Long> restartsAtNs = new HashMap<>();
   private long unreadySinceNs = System.nanoTime();
@@ -47,7 +56,11 @@ public final class DevCluster {
   private int printedRemovals;
 
   public DevCluster(
-      DevDirectory directory, Settings settings, int consolePort, Consumer<String> out)
+      DevDirectory directory,
+      Settings settings,
+      int consolePort,
+      Optional<Integer> debugPort,
+      Consumer<String> out)
       throws IOException {
     this.consolePort = consolePort;
     this.out = out;
@@ -61,7 +74,18 @@ public final class DevCluster {
     }
     // A multicast socket would listen on all interfaces.
     Settings own = settings.with(Setting.PORT_BASE, base).with(Setting.CHANNEL, "unicast");
-    site = Site.ofPairIn(directory.path(), own, Testbed.LOOPBACK, List.of());
+    String classPath = settings.get(Setting.SERVICE_JAR);
+    if (!classPath.isEmpty()) {
+      own =
+          own.with(
+              Setting.SERVICE_JAR,
+              BuildCopy.of(classPath, directory.path().resolve("copied-class-path")));
+    }
+    String drivers = settings.get(Setting.AERON_DIR);
+    driverBase = drivers.isEmpty() ? MediaDriverContext.defaultBaseDirectory() : Path.of(drivers);
+    debugging = debugPort.map(Debugging::new);
+    Testbed testbed = debugging.isPresent() ? debugging.get() : Testbed.LOOPBACK;
+    site = Site.ofPairIn(directory.path(), own, testbed, List.of());
     observer = new PairObserver(site.pair());
     fleet = new ProcessFleet(site.directory(), (name, isFirst) -> command(name));
   }
@@ -98,9 +122,12 @@ public final class DevCluster {
         "A cluster for development only: all its processes share this machine, and use only the loopback interface.");
     out.accept("Its data and logs are in " + site.directory() + ". Ctrl-C stops it.");
     out.accept(
+        "The nodes keep the build that they start with. After a recompile, run this command again.");
+    out.accept(
         "Clients need -Dhotpair.channel=unicast, or the settings in "
             + site.configOf(Testbed.CLIENT)
             + ".");
+    debugging.ifPresent(it -> it.instructions().forEach(out));
     observer.skipEarlierEvents();
     try {
       site.processes().forEach(fleet::start);
@@ -115,17 +142,47 @@ public final class DevCluster {
 
   /** The watchdog stops first, so that the shutdown causes no failover. */
   private void stop() throws InterruptedException {
+    List<ChildProcess> all = fleet.all();
     try {
-      String[] names = fleet.all().stream().map(ChildProcess::name).toArray(String[]::new);
-      fleet.end(Arrays.copyOf(names, Math.min(1, names.length)));
-      fleet.end(names);
+      end(all.subList(0, Math.min(1, all.size())));
+      end(all);
     } finally {
       fleet.destroyAll();
     }
   }
 
+  /** Kills what a debugger or a signal has frozen. A journal needs no clean shutdown. */
+  private void end(List<ChildProcess> processes) throws InterruptedException {
+    processes.forEach(ChildProcess::terminate);
+    long deadlineNs = System.nanoTime() + END_NS;
+    for (ChildProcess process : processes) {
+      if (!process.awaitEnd(TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime()))) {
+        out.accept(process.name() + " does not respond, and is killed");
+        process.kill();
+        process.awaitEnd(TimeUnit.NANOSECONDS.toMillis(END_NS));
+      }
+      removeLeftovers(process);
+    }
+  }
+
+  private void removeLeftovers(ChildProcess ended) {
+    DriverDirectory.removeLeftBy(driverBase, ended.pid());
+    ProcessFile.removeLeftBy(ended.pid());
+  }
+
+  /** The trace of a failed operation follows when its node has stopped. */
+  private void printIfThrown(LoggedEvent event) {
+    if (event.is("operationFailed")) {
+      out.accept(event.source() + ": the service has thrown at record " + event.number("sequence"));
+    } else if (event.is("callbackFailed") && event.fields().get("trace") instanceof List<?> lines) {
+      out.accept(
+          (event.source() + ": " + event.text("callback") + " has failed")
+              + StackTraces.indented(lines.stream().map(String::valueOf).toList()));
+    }
+  }
+
   private void step() {
-    observer.poll();
+    observer.poll().forEach(this::printIfThrown);
     fleet.all().stream().filter(process -> !process.isAlive()).forEach(this::revive);
     for (; printedRemovals < observer.removals(); printedRemovals++) {
       out.accept(
@@ -180,6 +237,7 @@ public final class DevCluster {
     } else if (System.nanoTime() - dueNs >= 0) {
       requireKilled(process);
       restartsAtNs.remove(name);
+      removeLeftovers(process);
       out.accept("restarting " + name + ", which was killed");
       fleet.start(name);
     }
@@ -190,16 +248,16 @@ public final class DevCluster {
       String remedy =
           process.name().equals(CONSOLE)
               ? "Choose another --port"
-              : "Fix the cause, and give the same --service as before. To start with an empty state, delete "
-                  + site.directory();
+              : "Fix the cause, and give the same --service as before. To start with an empty state, add --fresh";
       throw new CommandException(
-          process.name()
-              + " has failed: "
-              + process.lastLine().replaceFirst("^hotpair: (\\S+ has stopped: )?", "")
-              + " (see "
-              + site.directory().resolve(process.name() + ".out")
-              + "). "
-              + remedy);
+              process.name()
+                  + " has failed: "
+                  + process.lastLine().replaceFirst("^hotpair: (\\S+ has stopped: )?", "")
+                  + " (see "
+                  + site.directory().resolve(process.name() + ".out")
+                  + "). "
+                  + remedy)
+          .withTrace(process.lastTrace());
     }
   }
 }

@@ -2,12 +2,17 @@ package io.hotpair.engine.lab.dev;
 
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.journal.disk.DurableFiles;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 
 /** The directory of a development cluster, which one command at a time may use. */
 public final class DevDirectory implements AutoCloseable {
@@ -21,8 +26,7 @@ public final class DevDirectory implements AutoCloseable {
   public DevDirectory(Path chosen) throws IOException {
     path = chosen.toAbsolutePath().normalize();
     String[] names = path.toFile().list();
-    if (Files.isRegularFile(path)
-        || (names != null && names.length > 0 && !Files.exists(path.resolve(MARKER)))) {
+    if (Files.isRegularFile(path) || (names != null && names.length > 0 && !isOne(path))) {
       throw new CommandException(
           "--dir "
               + path
@@ -41,6 +45,30 @@ public final class DevDirectory implements AutoCloseable {
       lock.close();
       throw new CommandException(
           "another 'hotpair dev' is running in " + path + ". Stop it with Ctrl-C first");
+    }
+  }
+
+  static boolean isOne(Path directory) {
+    // A project may have a text of that name.
+    File marker = directory.resolve(MARKER).toFile();
+    return marker.isFile() && marker.length() == 0;
+  }
+
+  /** Renames a directory that an earlier run has left, and returns its new path. */
+  public static Optional<Path> setAside(Path chosen) throws IOException {
+    if (!isOne(chosen)) {
+      return Optional.empty();
+    }
+    try (DevDirectory old = new DevDirectory(chosen)) {
+      for (int number = 1; ; number++) {
+        Path aside = Path.of(old.path + ".old-" + number);
+        if (!Files.exists(aside, LinkOption.NOFOLLOW_LINKS)) {
+          return Optional.of(Files.move(old.path, aside, StandardCopyOption.ATOMIC_MOVE));
+        }
+      }
+    } catch (FileSystemException e) {
+      throw new CommandException(
+          "--fresh cannot rename " + chosen + " (" + e + "). Name a new directory with --dir", e);
     }
   }
 

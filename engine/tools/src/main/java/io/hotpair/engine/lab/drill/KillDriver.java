@@ -103,12 +103,13 @@ final class KillDriver {
     int exitCode = process.exitCode();
     if (exitCode != SIGKILL_EXIT && exitCode != 0) {
       throw new CommandException(
-          process.name()
-              + " exited unexpectedly with exit code "
-              + exitCode
-              + ": "
-              + process.lastLine()
-              + snapshots.suspicion());
+              process.name()
+                  + " exited unexpectedly with exit code "
+                  + exitCode
+                  + ": "
+                  + process.lastLine()
+                  + snapshots.suspicion())
+          .withTrace(process.lastTrace());
     }
   }
 

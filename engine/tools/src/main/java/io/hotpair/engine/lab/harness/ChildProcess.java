@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** A process started by the current process. */
 public final class ChildProcess implements AutoCloseable {
@@ -81,10 +82,11 @@ public final class ChildProcess implements AutoCloseable {
   public void requireAlive() {
     if (!isAlive()) {
       throw new CommandException(
-          name
-              + " exited unexpectedly: "
-              + lastLine()
-              + (isOutputKept ? " (see " + output + ")" : ""));
+              name
+                  + " exited unexpectedly: "
+                  + lastLine()
+                  + (isOutputKept ? " (see " + output + ")" : ""))
+          .withTrace(lastTrace());
     }
   }
 
@@ -98,6 +100,20 @@ public final class ChildProcess implements AutoCloseable {
       return lines.isEmpty() ? "(no output)" : lines.get(lines.size() - 1);
     } catch (IOException e) {
       return "(its output " + output + " cannot be read: " + e.getMessage() + ")";
+    }
+  }
+
+  /** Returns the stack trace that follows {@link #lastLine}, indented, or an empty string. */
+  public String lastTrace() {
+    try {
+      List<String> lines = Files.readAllLines(output);
+      int first = lines.size();
+      while (first > 0 && lines.get(first - 1).startsWith("\t")) {
+        first--;
+      }
+      return lines.stream().skip(first).map("\n"::concat).collect(Collectors.joining());
+    } catch (IOException e) {
+      return ""; // lastLine reports the cause
     }
   }
 

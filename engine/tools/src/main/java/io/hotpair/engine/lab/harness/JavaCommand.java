@@ -38,8 +38,10 @@ public final class JavaCommand {
    *   <li>{@code PerMethodTrapLimit} makes the JIT compiler keep branches that were never taken.
    *       Without this option, the first failover would take those branches and deoptimize the
    *       failover code.
-   *   <li>{@code TypeProfileLevel} prevents a side effect of the previous option: Java 17 would
-   *       allocate an iterator for each loop over a list.
+   *   <li>{@code OmitStackTraceInFastThrow} is off, because the previous option would make compiled
+   *       code throw even its first exception without a stack trace.
+   *   <li>{@code TypeProfileLevel} prevents another side effect: Java 17 would allocate an iterator
+   *       for each loop over a list.
    *   <li>{@code FreqInlineSize} keeps the compiler from compiling the same long methods into each
    *       of their callers.
    *   <li>Without {@code UseDynamicNumberOfCompilerThreads}, all compiler threads exist when the
@@ -54,6 +56,7 @@ public final class JavaCommand {
           "-XX:+UseSerialGC",
           "-XX:-UsePerfData",
           "-XX:PerMethodTrapLimit=0",
+          "-XX:-OmitStackTraceInFastThrow",
           "-XX:TypeProfileLevel=121",
           "-XX:FreqInlineSize=110",
           "-XX:-UseDynamicNumberOfCompilerThreads");
@@ -68,6 +71,11 @@ public final class JavaCommand {
     Set<String> options = new LinkedHashSet<>(JvmOptions.list());
     options.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
     return options;
+  }
+
+  /** Returns this JVM's options for agents, which other processes do not get. */
+  public static List<String> droppedAgents() {
+    return options().stream().filter(option -> option.matches("-(javaagent|agentlib).*")).toList();
   }
 
   /**

@@ -4,6 +4,7 @@ import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.plan.RunLimits;
 import io.hotpair.engine.lab.simulator.plan.SimulationOptions;
 import io.hotpair.engine.lab.simulator.plan.SingleFault;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -18,8 +19,12 @@ import java.util.stream.Collectors;
  *
  * @param kinds the kinds of fault that are needed to reproduce the failure.
  * @param result the result of the minimized run, with its trace.
+ * @param isCutShort whether the time limit has ended the search.
  */
-public record MinimizedRun(Set<Fault> kinds, SimRunResult result) {
+public record MinimizedRun(Set<Fault> kinds, SimRunResult result, boolean isCutShort) {
+  /** A slow service would otherwise keep the user waiting for many minutes. */
+  public static final Duration TIME_LIMIT = Duration.ofSeconds(30);
+
   /**
    * The number of minimization rounds. Each round starts from the result of the previous round.
    * More rounds rarely make the run smaller.
@@ -31,9 +36,11 @@ public record MinimizedRun(Set<Fault> kinds, SimRunResult result) {
     private final SimulationOptions options;
     private final SimRunResult failed;
     private final Set<Fault> kinds = EnumSet.noneOf(Fault.class);
+    private final long deadlineNs;
     private RunLimits limits = RunLimits.ALL;
 
-    Search(SimRunResult failed, SimulationOptions options) {
+    Search(SimRunResult failed, SimulationOptions options, Duration limit) {
+      deadlineNs = System.nanoTime() + limit.toNanos();
       this.failed = failed;
       this.options = options;
       kinds.addAll(options.faults());
@@ -47,7 +54,14 @@ public record MinimizedRun(Set<Fault> kinds, SimRunResult result) {
       return Simulator.trace(failed.seed(), options.with(kinds), part, events);
     }
 
+    boolean isLate() {
+      return System.nanoTime() - deadlineNs >= 0;
+    }
+
     private boolean isBroken(RunLimits part) {
+      if (isLate()) {
+        return false; // the reduction is not kept
+      }
       SimRunResult result = run(part, 0);
       return result.isFailed()
           && result.violation().invariant().equals(failed.violation().invariant());
@@ -109,16 +123,19 @@ public record MinimizedRun(Set<Fault> kinds, SimRunResult result) {
    *
    * @param options the options of the failed run.
    * @param events the number of most recent events to keep in the trace.
+   * @param limit the time after which no further reduction is tried.
    */
-  public static MinimizedRun of(SimRunResult failed, SimulationOptions options, int events) {
-    Search search = new Search(failed, options);
-    for (int i = 0; i < ROUNDS; i++) {
+  public static MinimizedRun of(
+      SimRunResult failed, SimulationOptions options, int events, Duration limit) {
+    Search search = new Search(failed, options, limit);
+    for (int i = 0; i < ROUNDS && !search.isLate(); i++) {
       search.round();
     }
+    boolean isCutShort = search.isLate();
     SimRunResult least = search.run(events);
     return least.isFailed()
-        ? new MinimizedRun(search.kinds, least)
-        : new MinimizedRun(options.faults(), failed);
+        ? new MinimizedRun(search.kinds, least, isCutShort)
+        : new MinimizedRun(options.faults(), failed, isCutShort);
   }
 
   private String times(Fault kind) {
@@ -131,11 +148,12 @@ public record MinimizedRun(Set<Fault> kinds, SimRunResult result) {
   public String toString() {
     return String.format(
         Locale.ROOT,
-        "minimized to:  %s; %d operations; %.1f ms",
+        "minimized to:  %s; %d operations; %.1f ms%s",
         kinds.isEmpty()
             ? "no fault at all"
             : kinds.stream().map(this::times).collect(Collectors.joining(", ")),
         result.inputs().limits().operations(),
-        result.inputs().limits().lengthNs() / 1e6);
+        result.inputs().limits().lengthNs() / 1e6,
+        isCutShort ? " (the time for minimizing has run out)" : "");
   }
 }

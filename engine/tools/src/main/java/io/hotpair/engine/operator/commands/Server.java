@@ -68,7 +68,11 @@ record Server(String title, Lifetime lifetime, Callable<Throwable> task) {
       return Optional.empty();
     }
     String text = describe(failure);
-    err.println("hotpair: " + text + "; the other components keep running");
+    err.println(
+        "hotpair: "
+            + text
+            + "; the other components keep running"
+            + OneLineErrors.traceOf(failure));
     err.flush();
     return Optional.of(text);
   }

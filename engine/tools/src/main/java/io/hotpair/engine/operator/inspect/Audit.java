@@ -3,6 +3,7 @@ package io.hotpair.engine.operator.inspect;
 import static io.hotpair.engine.operator.inspect.AuditTrail.Verdict.INCOMPLETE;
 import static io.hotpair.engine.operator.inspect.AuditTrail.Verdict.UNCONFIRMED;
 
+import io.hotpair.engine.internal.text.StackTraces;
 import io.hotpair.engine.operator.inspect.AuditTrail.Kind;
 import io.hotpair.engine.replay.JournalReplay;
 import io.hotpair.engine.replay.ReplayListener;
@@ -80,7 +81,7 @@ final class Audit implements ReplayListener {
       String cause =
           e instanceof JournalException
               ? e.getMessage() + " (a later --since may start from a snapshot beyond this point)"
-              : e + ". Give the build that the nodes ran with --jar";
+              : e + StackTraces.placeOf(e) + ". Give the build that the nodes ran with --jar";
       trail.warn(
           isPastPeriod() ? UNCONFIRMED : INCOMPLETE,
           "The replay has failed after " + position() + ": " + cause);

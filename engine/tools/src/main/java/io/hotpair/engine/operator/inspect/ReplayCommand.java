@@ -1,8 +1,10 @@
 package io.hotpair.engine.operator.inspect;
 
 import io.hotpair.engine.internal.text.ServiceCodec;
+import io.hotpair.engine.internal.text.StackTraces;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.orderbook.OrderBookService;
+import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.loading.ServiceKind;
 import io.hotpair.engine.replay.JournalReplay;
 import io.hotpair.engine.replay.ReplayListener;
@@ -11,6 +13,8 @@ import io.hotpair.engine.replay.ReplayStart;
 import io.hotpair.engine.report.Json;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.JournalException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -91,6 +95,13 @@ final class ReplayCommand extends Tool.OfNode {
           "Start from a snapshot instead of record 1. Without a file, use the node's newest"
               + " snapshot that is not after the requested end.")
   private String snapshot;
+
+  @Option(
+      names = "--pause",
+      description =
+          "Wait for Enter before the record of --to-sequence, so that you can set a breakpoint for"
+              + " it (docs/debug.md).")
+  private boolean isPauseAsked;
 
   @Option(names = "--digest", description = "Print the state's digest after the last record.")
   private boolean isDigestAsked;
@@ -194,6 +205,7 @@ final class ReplayCommand extends Tool.OfNode {
     refuseIf(
         symbol != null && kind != ServiceKind.ORDERBOOK,
         "--book needs --service orderbook, not " + kind.name());
+    refuseIf(isPauseAsked && end.sequence == null, "--pause needs --to-sequence");
     refuseIf(depth < 1, "--depth " + depth + ": must be 1 or more");
     refuseIf(
         end.sequence != null && end.sequence < 1,
@@ -228,7 +240,8 @@ final class ReplayCommand extends Tool.OfNode {
   }
 
   private Optional<ReplayStart> newestSnapshot() {
-    return ReplayStart.newest(directory, archive, toSequence(), untilNs());
+    // A snapshot of the last record would leave nothing to step through.
+    return ReplayStart.newest(directory, archive, toSequence() - (isPauseAsked ? 1 : 0), untilNs());
   }
 
   private boolean isHistoryAsked() {
@@ -246,7 +259,7 @@ final class ReplayCommand extends Tool.OfNode {
 
   private void play(JournalReplay replay, Lines lines) {
     try (ProgressBar bar = progressOf(directory)) {
-      while (replay.step()) {
+      while (step(replay)) {
         if (digestInterval > 0 && replay.sequence() % digestInterval == 0) {
           digest(replay, lines);
         }
@@ -255,7 +268,24 @@ final class ReplayCommand extends Tool.OfNode {
     } catch (JournalException e) {
       throw new JournalException(
           "replayed to sequence " + replay.sequence() + ", then: " + e.getMessage(), e);
+    } catch (RuntimeException e) {
+      long failedAt = replay.sequence() + 1;
+      throw e instanceof SnapshotException || StackTraces.ofUser(e).isEmpty()
+          ? e
+          : new CommandException("the service throws at record " + failedAt + ": " + e, e);
     }
+  }
+
+  private boolean step(JournalReplay replay) {
+    if (isPauseAsked && replay.sequence() + 1 == end.sequence) {
+      System.err.println("Paused before record " + end.sequence + ". Press Enter to apply it.");
+      try {
+        System.in.read();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    return replay.step();
   }
 
   private void digest(JournalReplay replay, Lines lines) {

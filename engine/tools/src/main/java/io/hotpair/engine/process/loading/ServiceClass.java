@@ -106,7 +106,9 @@ final class ServiceClass {
       throw jars.explain(SETTING + name + ": " + describe(e));
     } catch (LinkageError e) {
       // A static initializer may need a file, a server or a native library that is not there yet.
-      throw refuse(name, describe(e)).retryable();
+      SettingsException refusal = refuse(name, describe(e)).retryable();
+      refusal.initCause(e);
+      throw refusal;
     } finally {
       swapContextLoader(previous);
     }

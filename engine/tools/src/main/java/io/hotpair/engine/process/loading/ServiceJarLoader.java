@@ -1,5 +1,6 @@
 package io.hotpair.engine.process.loading;
 
+import io.hotpair.engine.internal.text.StackTraces;
 import io.hotpair.engine.service.ReplicatedService;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,7 +64,7 @@ final class ServiceJarLoader extends URLClassLoader {
   }
 
   ServiceJarLoader(URL[] jars, ClassLoader parent) {
-    super(jars, parent);
+    super(StackTraces.USER_LOADER, jars, parent);
     if (findResource(LOG_PROVIDERS) != null || findResource(OLD_LOG_BINDER) != null) {
       log = LogBackend.USERS_JARS;
     } else if (LoggerFactory.getILoggerFactory() instanceof NOPLoggerFactory) {

@@ -45,6 +45,10 @@ public final class OperationsRun implements UsedInstanceCheck.Run {
     }
   }
 
+  public void enableQueries() {
+    run.enableQueries();
+  }
+
   @Override
   public ReplicatedState state() {
     return run.state();

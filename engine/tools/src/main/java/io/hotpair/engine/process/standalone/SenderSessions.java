@@ -1,6 +1,7 @@
 package io.hotpair.engine.process.standalone;
 
 import io.hotpair.engine.flow.Query;
+import io.hotpair.engine.internal.text.StackTraces;
 import io.hotpair.engine.kernel.state.BytesOperation;
 import io.hotpair.engine.kernel.state.CloseRecord;
 import io.hotpair.engine.kernel.state.LinkSession;
@@ -141,7 +142,8 @@ public final class SenderSessions {
           Optional.of(
               "WARNING: onQuery threw "
                   + e
-                  + ". A node would refuse that query, and raise a notice.");
+                  + ". A node would refuse that query, and raise a notice."
+                  + StackTraces.indented(StackTraces.ofUser(e)));
     }
     if (state.digest() != digest || state.timers().size() != timers) {
       onMistake.accept(CHANGING_QUERY);

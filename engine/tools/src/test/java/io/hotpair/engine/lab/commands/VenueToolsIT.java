@@ -191,7 +191,7 @@ class VenueToolsIT {
   @CsvSource({
     "check, CountingQueries, with the queries +DIFFERENT",
     "check, CountingQueriesInDigest, changes its state.* in onQuery",
-    "simulate, CountingQueries, one-state-of-the-service",
+    "simulate, CountingQueries, queries-change-nothing.*\\n  at a query before operation",
     "simulate, CountingQueriesInDigest, queries-change-nothing",
     "drill, CountingQueries, not deterministic|differ",
     "drill, Forgetful, snapshot"
@@ -206,6 +206,13 @@ class VenueToolsIT {
             operations(new Venues.Turns()));
 
     assertTrue(Pattern.compile(finding).matcher(text).find(), text);
+  }
+
+  @Test
+  void shouldNotBlameAQueryForASnapshotsPadding() throws Exception {
+    assertContains(
+        run(0, "simulate", Venues.PaddingQueries.class, operations(new Venues.Turns())),
+        " 0 failed");
   }
 
   @Test

@@ -249,6 +249,29 @@ final class Venues {
     }
   }
 
+  /** Its queries change only bytes of the snapshot that are not state. */
+  static final class PaddingQueries extends Counter {
+    private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[2 * Long.BYTES]);
+
+    @Override
+    public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
+      scratch.putLong(0, count);
+      return 0;
+    }
+
+    @Override
+    public void writeSnapshot(SnapshotOutput output) {
+      super.writeSnapshot(output);
+      output.frame(scratch, 0, scratch.capacity());
+    }
+
+    @Override
+    public void readSnapshot(SnapshotInput input) {
+      super.readSnapshot(input);
+      input.poll((frame, offset, length) -> {});
+    }
+  }
+
   static final class CountingQueriesInDigest extends CountingQueries {
     @Override
     public long digest() {

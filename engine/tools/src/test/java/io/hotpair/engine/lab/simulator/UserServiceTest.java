@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.plan.SimulationOptions;
+import io.hotpair.engine.lab.simulator.service.ServiceFaults;
 import io.hotpair.engine.lab.simulator.service.UserService;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
@@ -14,6 +16,7 @@ import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.engine.simulation.Simulation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -21,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
@@ -153,7 +157,7 @@ class UserServiceTest {
             .with(EnumSet.complementOf(EnumSet.of(Fault.SHORT_RETENTION)));
     SimRunResult whole =
         Simulator.run(new SeedRange(1, SEEDS, 1, false), options, result -> {}).failures().get(0);
-    MinimizedRun least = MinimizedRun.of(whole, options, 0);
+    MinimizedRun least = MinimizedRun.of(whole, options, 0, Duration.ofHours(1));
     SimRunResult left = least.result();
     assertEquals(whole.violation().invariant(), left.violation().invariant());
     assertTrue(least.kinds().contains(Fault.SNAPSHOT), least::toString);
@@ -162,5 +166,68 @@ class UserServiceTest {
     assertTrue(
         left.inputs().limits().operations() <= whole.inputs().limits().operations(),
         least::toString);
+  }
+
+  private static String reportOf(Supplier<ReplicatedService> services) {
+    UserService user = new UserService(services, OPERATIONS);
+    for (long seed = 1; seed <= SEEDS; seed++) {
+      Violation found = Simulator.trace(seed, SimulationOptions.of(2, user), 0).violation();
+      if (found != null) {
+        return found.getMessage() + ServiceFaults.explain(found, user);
+      }
+    }
+    return "nothing was found";
+  }
+
+  @Test
+  void shouldBlameTheSnapshotOnlyIfNewInstancesAgree() {
+    assertContains(
+        reportOf(() -> new Adder(true)),
+        "first answer that differs: operation ",
+        ", restored from a snapshot)",
+        "look for state that writeSnapshot leaves out");
+    assertContains(
+        reportOf(
+            () ->
+                new Adder(false) {
+                  @Override
+                  public long digest() {
+                    return hashCode();
+                  }
+                }),
+        "first digest that differs: operation 1 {\"hex\":\"01\"}",
+        "look for an identity hash code");
+  }
+
+  @Test
+  void shouldReportAnExceptionThatANodeWouldSurvive() {
+    assertContains(
+        reportOf(
+            () ->
+                new Adder(false) {
+                  @Override
+                  public void writeSnapshot(SnapshotOutput output) {
+                    throw new IllegalStateException("not written yet");
+                  }
+                }),
+        "the service has failed at writeSnapshot",
+        "writeSnapshot(UserServiceTest.java:");
+  }
+
+  @Test
+  void shouldStopMinimizingAtTheTimeLimit() {
+    SimulationOptions options =
+        SimulationOptions.of(2, new UserService(() -> new Adder(true), OPERATIONS));
+    SimRunResult whole =
+        LongStream.rangeClosed(1, SEEDS)
+            .mapToObj(seed -> Simulator.trace(seed, options, 0))
+            .filter(SimRunResult::isFailed)
+            .findFirst()
+            .orElseThrow();
+
+    MinimizedRun least = MinimizedRun.of(whole, options, 0, Duration.ZERO);
+
+    assertEquals(whole.traceDigest(), least.result().traceDigest());
+    assertContains(least.toString(), "the time for minimizing has run out");
   }
 }

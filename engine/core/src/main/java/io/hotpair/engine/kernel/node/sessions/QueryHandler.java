@@ -134,7 +134,7 @@ public final class QueryHandler {
       // A query changes nothing, so the state is intact even after an Error. The client would
       // repeat the query on the other node, so stopping here would stop both.
       onServiceFailure.accept(e);
-      fail(request, applied, e.toString());
+      fail(request, applied, describe(e));
       return;
     }
     if (answerLength > maxLength) {
@@ -144,6 +144,15 @@ public final class QueryHandler {
     } else {
       int total = answerLength + PositionRequest.POSITION_LENGTH;
       send(Status.QUERY_POSITION, request, applied, answer.content(), total);
+    }
+  }
+
+  /** A service's exception may build its message late, and throw again. */
+  private static String describe(Throwable error) {
+    try {
+      return String.valueOf(error.toString());
+    } catch (Throwable e) {
+      return error.getClass().getName();
     }
   }
 

@@ -2,6 +2,7 @@ package io.hotpair.engine.lab.harness.load;
 
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.internal.snapshot.ServiceInstances;
+import io.hotpair.engine.internal.text.StackTraces;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.engine.process.loading.ServiceKind;
@@ -55,7 +56,10 @@ public final class SenderOrder {
       return Optional.empty();
     } catch (RuntimeException | AssertionError | LinkageError e) {
       return Optional.of(
-          "the service threw " + e + " when senders overtook each other, as real ones can");
+          "the service threw "
+              + e
+              + StackTraces.placeOf(e)
+              + " when senders overtook each other, as real ones can");
     }
   }
 

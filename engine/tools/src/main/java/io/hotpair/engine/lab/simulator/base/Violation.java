@@ -8,6 +8,7 @@ public final class Violation extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final String invariant;
+  private String details = "";
 
   public Violation(String invariant, String message) {
     super(invariant + ": " + message);
@@ -22,5 +23,15 @@ public final class Violation extends RuntimeException {
   /** Returns the short name of the invariant. */
   public String invariant() {
     return invariant;
+  }
+
+  /** Adds lines that follow the message. Each begins with a line break. */
+  public Violation withDetails(String lines) {
+    details = lines;
+    return this;
+  }
+
+  public String details() {
+    return details;
   }
 }

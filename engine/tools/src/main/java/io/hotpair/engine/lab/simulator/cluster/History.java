@@ -6,6 +6,7 @@ import io.hotpair.engine.kernel.state.CloseRecord;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.lab.simulator.service.GuestResult;
 import io.hotpair.engine.lab.simulator.service.SimService;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import io.hotpair.engine.service.CloseReason;
@@ -13,6 +14,8 @@ import io.hotpair.engine.service.Operation;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.sbe.RecordKind;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -36,7 +39,7 @@ public final class History {
 
   private final LongArrayList committed = new LongArrayList();
   private final Known states = new Known();
-  private final Known userStates = new Known();
+  private final NavigableMap<Long, GuestResult> userResults = new TreeMap<>();
   private final Long2ObjectHashMap<SessionHistory> sessions = new Long2ObjectHashMap<>();
   private final Long2ObjectHashMap<SessionHistory> names = new Long2ObjectHashMap<>();
   private final Long2ObjectHashMap<Known> outputs = new Long2ObjectHashMap<>();
@@ -126,7 +129,7 @@ public final class History {
       committed.removeAt(committed.size() - 1);
     }
     states.forget(sequence -> sequence > last);
-    userStates.forget(sequence -> sequence > last);
+    userResults.tailMap(last, false).clear();
     outputs.values().forEach(stream -> stream.forget(number -> stream.at(number) > last));
     for (SessionHistory session : sessions.values()) {
       session.answers.forget(number -> session.sequences.at(number) > last);
@@ -218,13 +221,9 @@ public final class History {
     }
   }
 
-  /** Checks that the user's service has the same hash on every node after an operation. */
-  void onUserService(String node, long sequence, long stateHash) {
-    if (userStates.keep(sequence, stateHash) != stateHash) {
-      throw new Violation(
-          "one-state-of-the-service",
-          "the service on " + node + " has another state or answer at sequence " + sequence);
-    }
+  /** Returns the first result that any instance of the user's service has had at a sequence. */
+  GuestResult firstResult(long sequence, GuestResult result) {
+    return userResults.computeIfAbsent(sequence, key -> result);
   }
 
   /**

@@ -8,7 +8,9 @@ import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.plan.InjectedBug;
 import io.hotpair.engine.lab.simulator.service.CombinedService;
+import io.hotpair.engine.lab.simulator.service.GuestResult;
 import io.hotpair.engine.lab.simulator.service.Publishing;
+import io.hotpair.engine.lab.simulator.service.ServiceFaults;
 import io.hotpair.engine.lab.simulator.service.SimService;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
@@ -116,12 +118,31 @@ final class NodeServices {
 
   private ReplicatedService withUserService(SimService own) {
     return sim.userService().isPresent()
-        ? new CombinedService(
-            own,
-            sim.userService(),
-            (sequence, hash) ->
-                check(() -> sim.history().onUserService(node.name(), sequence, hash)))
+        ? new CombinedService(own, sim.userService(), new GuestChecks())
         : own;
+  }
+
+  private final class GuestChecks implements CombinedService.Observer {
+    @Override
+    public String node() {
+      return node.name();
+    }
+
+    @Override
+    public void onApplied(long sequence, GuestResult result) {
+      check(
+          () ->
+              ServiceFaults.requireSame(
+                  sim.history().firstResult(sequence, result), result, sim.userService()));
+    }
+
+    @Override
+    public void onSnapshotFailed(Violation violation) {
+      check(
+          () -> {
+            throw violation;
+          });
+    }
   }
 
   /** Runs a check inside the service, where a background snapshot would swallow a violation. */

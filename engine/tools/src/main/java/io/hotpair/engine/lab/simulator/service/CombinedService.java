@@ -1,6 +1,7 @@
 package io.hotpair.engine.lab.simulator.service;
 
 import io.hotpair.engine.lab.simulator.base.Mix;
+import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.service.CloseReason;
 import io.hotpair.engine.service.HistoryLoss;
 import io.hotpair.engine.service.Operation;
@@ -22,10 +23,17 @@ public final class CombinedService implements ReplicatedService {
   private final Guest guest;
   private final Observer observer;
 
-  /** Receives the hash of the user's service after each operation. */
-  @FunctionalInterface
+  /** Whether a snapshot's file is being read or written, whose failures are not the guest's. */
+  private boolean isInStorage;
+
+  /** Checks the user's service on one node. */
   public interface Observer {
-    void onApplied(long sequence, long userHash);
+    String node();
+
+    void onApplied(long sequence, GuestResult result);
+
+    /** Ends the run. A node would survive a failed snapshot, and hide the exception. */
+    void onSnapshotFailed(Violation violation);
   }
 
   public CombinedService(ReplicatedService own, UserService supply, Observer observer) {
@@ -59,7 +67,7 @@ public final class CombinedService implements ReplicatedService {
   public int onOperation(Operation carrier, MutableDirectBuffer into) {
     int length = own.onOperation(carrier, into);
     guest.onOperation(carrier);
-    observer.onApplied(carrier.sequence(), guest.hash());
+    observer.onApplied(carrier.sequence(), guest.result(observer.node()));
     return length;
   }
 
@@ -131,15 +139,45 @@ public final class CombinedService implements ReplicatedService {
   @Override
   public void writeSnapshot(SnapshotOutput output) {
     own.writeSnapshot(output);
-
-    guest.writeSnapshot(output);
+    SnapshotOutput watched =
+        (buffer, offset, length) -> {
+          boolean hasFailed = isInStorage; // a service may write again as it closes a stream
+          isInStorage = true;
+          output.frame(buffer, offset, length);
+          isInStorage = hasFailed;
+        };
+    reportFailure("writeSnapshot", () -> guest.writeSnapshot(watched));
   }
 
   @Override
   public void readSnapshot(SnapshotInput snapshot) {
     own.readSnapshot(snapshot);
+    SnapshotInput watched =
+        handler -> {
+          isInStorage = true;
+          boolean hasFrame =
+              snapshot.poll(
+                  (buffer, offset, length) -> {
+                    isInStorage = false;
+                    handler.frame(buffer, offset, length);
+                    isInStorage = true;
+                  });
+          isInStorage = false;
+          return hasFrame;
+        };
+    reportFailure("readSnapshot", () -> guest.readSnapshot(watched));
+  }
 
-    guest.readSnapshot(snapshot);
+  private void reportFailure(String callback, Runnable call) {
+    isInStorage = false;
+    try {
+      call.run();
+    } catch (RuntimeException | AssertionError e) {
+      if (!isInStorage) {
+        observer.onSnapshotFailed(Guest.failure(callback, e));
+      }
+      throw e;
+    }
   }
 
   @Override

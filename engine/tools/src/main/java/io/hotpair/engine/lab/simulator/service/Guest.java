@@ -4,13 +4,13 @@ import io.hotpair.engine.flow.Query;
 import io.hotpair.engine.flow.SentOperation;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.kernel.model.RuleVersions;
-import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.BytesOperation;
 import io.hotpair.engine.kernel.state.LossField;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.process.standalone.Effects;
 import io.hotpair.engine.process.standalone.SenderSessions;
 import io.hotpair.engine.process.standalone.ServiceRun;
 import io.hotpair.engine.process.standalone.StateWatch;
@@ -46,7 +46,9 @@ final class Guest {
   private final UserService supply;
   private final ReplicatedService service;
   private final StateWatch watch;
+  private final QueryCheck queries;
   private final List<String> mistakes = new ArrayList<>();
+  private final Effects effects = new Effects();
   private final long instance;
   private ServiceContext node;
   private ReplicatedState state;
@@ -55,6 +57,7 @@ final class Guest {
   private long sequence;
   private long hash;
   private long nowNs;
+  private boolean isRestored;
 
   /** What the service's time is ahead of the simulated time, if it continues a snapshot. */
   private long shiftNs;
@@ -66,12 +69,13 @@ final class Guest {
     service = supply.create();
     instance = supply.instances().incrementAndGet();
     watch = new StateWatch(service);
+    queries = new QueryCheck(supply);
   }
 
   void start(ServiceContext context) {
     node = context;
     ReplicatedService covered = supply.operations().coverage().watch(service);
-    call("its start", () -> state = new ReplicatedState(covered, AnswerOutput.NONE, 1));
+    call("its start", () -> state = new ReplicatedState(covered, effects, 1));
     state.watchReads(mistakes::add);
     state.onInvalidLength(mistakes::add);
     sessions = new SenderSessions(state, this::apply);
@@ -93,6 +97,7 @@ final class Guest {
     Session session = sessionOf(next.sender(), carrier.sessionId());
     SenderSessions.lockOutWarning(next.sender(), session).ifPresent(supply.operations()::warn);
     int length = next.bytes().length;
+    effects.clear();
     apply(
         ServiceRun.OPERATION,
         RecordKind.OPERATION,
@@ -110,17 +115,28 @@ final class Guest {
   private void query(Query query, long client) {
     Session session = sessionOf(query.sender(), client);
     if (Mix.of(instance, applied) % 2 == 0) {
-      call(
-          "a query",
+      Runnable run =
           () ->
               sessions
-                  .query(session, query, Guest::onChangingQuery)
-                  .ifPresent(supply.operations()::warn));
+                  .query(session, query, this::onChangingQuery)
+                  .ifPresent(supply.operations()::warn);
+      call(
+          "a query",
+          () -> {
+            if (queries.isChangedBy(run, state)) {
+              onChangingQuery(SenderSessions.CHANGING_QUERY);
+            }
+          });
     }
   }
 
-  private static void onChangingQuery(String mistake) {
-    throw new Violation("queries-change-nothing", "the service " + mistake);
+  private void onChangingQuery(String mistake) {
+    throw new Violation(ServiceFaults.CHANGING_QUERY, "the service " + mistake)
+        .withDetails("\n  at a query before " + lastOperation());
+  }
+
+  private String lastOperation() {
+    return GuestResult.shortened(supply.operations().describe(applied));
   }
 
   /** An operation without a sender takes the name or the link of the simulated client. */
@@ -226,17 +242,27 @@ final class Guest {
       watch.run(isOperation, callback);
     } catch (Violation e) {
       throw e;
-    } catch (RuntimeException e) {
-      String where = isOperation ? what + " " + applied : what;
-      throw new Violation(
-          "the-service-goes-on", "the service has failed at " + where + ": " + e, e);
+    } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
+      throw failure(isOperation ? lastOperation() : what, e);
     }
     if (!mistakes.isEmpty()) {
-      throw new Violation("the-service-keeps-its-bounds", "the service " + mistakes.get(0));
+      throw new Violation(ServiceFaults.OUT_OF_BOUNDS, "the service " + mistakes.get(0))
+          .withDetails("\n  at " + (isOperation ? lastOperation() : what));
     }
     if (watch.hasChanged()) {
       supply.operations().onStateChanged();
     }
+  }
+
+  static Violation failure(String where, Throwable error) {
+    return new Violation(
+        ServiceFaults.THROWS, "the service has failed at " + where + ": " + error, error);
+  }
+
+  /** Returns the result of the last operation. */
+  GuestResult result(String name) {
+    return new GuestResult(
+        name, applied, effects.answer(), effects.outputs(), service.digest(), hash, isRestored);
   }
 
   /** Returns a hash of all answers, outputs and digests up to the last operation. */
@@ -257,6 +283,7 @@ final class Guest {
 
   void readSnapshot(SnapshotInput input) {
     watch.finish();
+    isRestored = true;
     input.poll(
         (frame, offset, length) -> {
           applied = frame.getLong(offset);

@@ -3,6 +3,8 @@ package io.hotpair.engine.lab.simulator.service;
 import io.hotpair.engine.flow.SenderList;
 import io.hotpair.engine.flow.SentOperation;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
+import io.hotpair.engine.internal.text.ServiceCodec;
+import io.hotpair.engine.process.loading.HexCodec;
 import io.hotpair.engine.process.standalone.CallbackCoverage;
 import io.hotpair.engine.process.standalone.StateWatch;
 import io.hotpair.engine.service.Sender;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The operations for a user's service, and what all runs together have done with them. Thread-safe.
@@ -21,6 +24,7 @@ public final class UserOperations {
   private final List<SentOperation> operations;
   private final String link;
   private final Optional<SnapshotFile> start;
+  private final ServiceCodec codec;
   private final CallbackCoverage coverage = new CallbackCoverage();
   private final AtomicLong reached = new AtomicLong();
   private volatile boolean hasStateChanged;
@@ -28,11 +32,16 @@ public final class UserOperations {
 
   /** If {@code link} is not empty, all operations arrive over that link. */
   public UserOperations(List<SentOperation> operations, String link) {
-    this(operations, link, Optional.empty());
+    this(operations, link, Optional.empty(), new HexCodec());
   }
 
   /** Also gives a cluster's snapshot, which replaces the service's empty state. */
-  public UserOperations(List<SentOperation> operations, String link, Optional<SnapshotFile> start) {
+  public UserOperations(
+      List<SentOperation> operations,
+      String link,
+      Optional<SnapshotFile> start,
+      ServiceCodec codec) {
+    this.codec = codec;
     this.start = start;
     SenderList senders = new SenderList();
     operations.forEach(each -> senders.add(each.sender()));
@@ -50,6 +59,21 @@ public final class UserOperations {
   SentOperation after(long applied) {
     reached.accumulateAndGet(applied + 1, Math::max);
     return operations.get((int) (applied % operations.size()));
+  }
+
+  /** Describes the operation with a number from 1 on, as {@code hotpair check} does. */
+  String describe(long number) {
+    SentOperation sent = operations.get((int) ((number - 1) % operations.size()));
+    StringBuilder text = new StringBuilder("operation " + number + " ");
+    if (!sent.sender().equals(Sender.ANONYMOUS)) {
+      text.append("from ").append(sent.sender()).append(' ');
+    }
+    codec.describeOperation(new UnsafeBuffer(sent.bytes()), 0, sent.bytes().length, text);
+    return text.toString();
+  }
+
+  ServiceCodec codec() {
+    return codec;
   }
 
   public boolean hasQueries() {

@@ -74,11 +74,13 @@ public record UserService(
    * only by chance. Returns the fault, if there is one.
    */
   public Optional<String> checkUsedInstance() {
-    return UsedInstanceCheck.run(
-        () ->
-            new OperationsRun(
-                services.get(), operations.link(), operations.start(), operations.all()),
-        true);
+    return UsedInstanceCheck.run(this::newRun, true);
+  }
+
+  /** Returns a run of a new instance, outside any cluster. */
+  OperationsRun newRun() {
+    return new OperationsRun(
+        services.get(), operations.link(), operations.start(), operations.all());
   }
 
   ReplicatedService create() {
