@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.text;
 
+import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.service.ReplicatedService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,11 +51,7 @@ public final class StackTraces {
 
   /** Like {@code toString}, which can throw in a user's exception that builds its message late. */
   public static String describe(Throwable error) {
-    try {
-      return String.valueOf(error.toString());
-    } catch (Throwable e) {
-      return error.getClass().getName();
-    }
+    return SnapshotException.textOf(error);
   }
 
   /** Returns text to append to a message. The tabs tell a reader of the output where that ends. */

@@ -26,6 +26,17 @@ public class SnapshotException extends RuntimeException {
       return failure.getMessage();
     }
     StackTraceElement[] trace = failure.getStackTrace();
-    return trace.length == 0 ? failure.toString() : failure + " at " + trace[0];
+    return trace.length == 0 ? textOf(failure) : textOf(failure) + " at " + trace[0];
+  }
+
+  /**
+   * Like {@code toString}, which can throw in a service's exception that builds its message late.
+   */
+  public static String textOf(Throwable error) {
+    try {
+      return String.valueOf(error.toString());
+    } catch (Throwable e) {
+      return error.getClass().getName();
+    }
   }
 }

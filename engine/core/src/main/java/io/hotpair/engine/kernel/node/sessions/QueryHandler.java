@@ -9,6 +9,7 @@ import io.hotpair.engine.kernel.state.OutputStreams;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.ServiceBuffer;
 import io.hotpair.engine.kernel.state.Session;
+import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.sbe.QueryDecoder;
@@ -134,7 +135,7 @@ public final class QueryHandler {
       // A query changes nothing, so the state is intact even after an Error. The client would
       // repeat the query on the other node, so stopping here would stop both.
       onServiceFailure.accept(e);
-      fail(request, applied, describe(e));
+      fail(request, applied, SnapshotException.textOf(e));
       return;
     }
     if (answerLength > maxLength) {
@@ -144,15 +145,6 @@ public final class QueryHandler {
     } else {
       int total = answerLength + PositionRequest.POSITION_LENGTH;
       send(Status.QUERY_POSITION, request, applied, answer.content(), total);
-    }
-  }
-
-  /** A service's exception may build its message late, and throw again. */
-  private static String describe(Throwable error) {
-    try {
-      return String.valueOf(error.toString());
-    } catch (Throwable e) {
-      return error.getClass().getName();
     }
   }
 
