@@ -7,7 +7,7 @@
     1  SnapshotHeader, the first frame.
     2  The state, in this order: each SessionState with its ReplyStates, TimerStates,
        ClosedSessions, each NameState with its ReplyStates, LostNames, EndingSessions, OutputStreams,
-       StateEnd, and then the frames that the service wrote.
+       LossEpoch, StateEnd, and then the frames that the service wrote.
     3  SnapshotEnd, the last frame. Nothing may follow it.
 
   Equal states produce equal bytes, because nothing in the file depends on the node or the clock.
@@ -144,5 +144,9 @@
 
   <sbe:message name="SessionWindow" id="16" description="the window of the following sessions and names, until the next such frame; only under Hotpair's rules 10 or later">
     <field name="window" id="1" type="int32"/>
+  </sbe:message>
+
+  <sbe:message name="LossEpoch" id="17" description="only under Hotpair's rules 11 or later">
+    <field name="epoch" id="1" type="int64" description="the last reported loss epoch, or else the epoch in which those rules took effect"/>
   </sbe:message>
 </sbe:messageSchema>

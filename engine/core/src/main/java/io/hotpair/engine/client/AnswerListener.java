@@ -79,6 +79,25 @@ public interface AnswerListener extends NamedSessionListener {
   }
 
   /**
+   * Like {@link #onQueryAnswerAt}, which the default implementation calls, but also names the
+   * answering state's history.
+   *
+   * @param lossEpoch as in {@link StreamFollower#lossEpoch}. It is 0 unless the query came from
+   *     {@link HotpairClient#queryWithLossEpoch}, in a session that has opened under rules version
+   *     11.
+   * @param answer a buffer whose entire capacity is the answer.
+   */
+  default void onQueryAnswerIn(
+      long lossEpoch,
+      QueryPosition position,
+      long query,
+      long sequence,
+      int nodeId,
+      DirectBuffer answer) {
+    onQueryAnswerAt(position, query, sequence, nodeId, answer, 0, answer.capacity());
+  }
+
+  /**
    * Called when the service does not support a query, or threw an exception while answering it. The
    * default implementation passes an empty answer to {@link #onQueryAnswer}.
    *

@@ -231,6 +231,15 @@ public final class HotpairClient implements AutoCloseable {
     return query(buffer, offset, length, QueryMode.withPosition(owner));
   }
 
+  /**
+   * Like {@link #queryWithPosition(String, DirectBuffer, int, int)}, but {@link
+   * AnswerListener#onQueryAnswerIn} also receives the answering state's loss epoch. That takes 8
+   * more bytes of the answer's maximum length.
+   */
+  public long queryWithLossEpoch(String stream, DirectBuffer buffer, int offset, int length) {
+    return query(buffer, offset, length, QueryMode.withLossEpoch(stream));
+  }
+
   long query(DirectBuffer buffer, int offset, int length, QueryMode mode) {
     if (!guard.enter()) {
       return CLOSED;

@@ -62,12 +62,16 @@ final class RedeliveredAnswers implements SessionListener {
       long query, long sequence, int nodeId, SessionListener.LastOutput last, DirectBuffer answer) {
     QueryPosition position =
         new QueryPosition(
-            last.of().stream(), last.of().owner(), last.number(), last.epoch(), last.clusterId());
+            last.of().stream(),
+            last.of().stream().isEmpty() ? last.of().owner() : ClientContext.NO_OWNER,
+            last.number(),
+            last.epoch(),
+            last.clusterId());
     int length = answer.capacity();
     DirectBuffer copy = Deliveries.copyOf(answer, 0, length);
     deliveries.deliver(
         Kind.QUERY_ANSWER,
-        () -> listener.onQueryAnswerAt(position, query, sequence, nodeId, copy, 0, length));
+        () -> listener.onQueryAnswerIn(last.lossEpoch(), position, query, sequence, nodeId, copy));
   }
 
   @Override

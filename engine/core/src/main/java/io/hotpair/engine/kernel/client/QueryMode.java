@@ -22,4 +22,12 @@ public record QueryMode(boolean isSequenced, @Nullable PositionRequest position)
   public static QueryMode withPosition(long owner) {
     return new QueryMode(false, PositionRequest.ofOwner(owner));
   }
+
+  public static QueryMode withLossEpoch(String stream) {
+    return new QueryMode(false, PositionRequest.withLossEpoch(stream));
+  }
+
+  QueryMode withoutLossEpoch() {
+    return position != null && position.wantsLossEpoch() ? withPosition(position.stream()) : this;
+  }
 }

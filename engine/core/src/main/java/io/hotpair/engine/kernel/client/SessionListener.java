@@ -10,7 +10,7 @@ import org.agrona.DirectBuffer;
  */
 public interface SessionListener extends NamedSessionListener {
   /** An output's position. The number and the epoch are 0 before a stream's first output. */
-  record LastOutput(PositionRequest of, long number, long epoch, long clusterId) {}
+  record LastOutput(PositionRequest of, long number, long epoch, long clusterId, long lossEpoch) {}
 
   void onAnswer(
       long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length);

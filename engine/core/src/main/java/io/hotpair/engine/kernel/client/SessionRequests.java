@@ -51,6 +51,10 @@ public final class SessionRequests {
   private long sessionId;
   private int maxOperationLength;
   private boolean hasPositions;
+
+  /** Only the rules at the opening count, because every replica that knows the session has them. */
+  private boolean hasLossEpochs;
+
   private int firstNodeId;
   private long secondAnswers;
 
@@ -79,6 +83,7 @@ public final class SessionRequests {
     this.sessionId = sessionId;
     maxOperationLength = config.maxOperationLength();
     onRules(config.rules());
+    hasLossEpochs = RulesFeature.LOSSES_ARE_REPORTED.isIn(config.rules());
     port.prepare(config, options.observerId());
     outbox = newOutbox(config.window());
     // One window is in flight, and the answers to another may wait for the listener.
@@ -151,7 +156,8 @@ public final class SessionRequests {
       throw new IllegalArgumentException(
           "the query has " + length + " bytes, but the maximum is " + most);
     }
-    long number = queries.ask(buffer, offset, length, mode, clock.nanoTime());
+    QueryMode asked = hasLossEpochs ? mode : mode.withoutLossEpoch();
+    long number = queries.ask(buffer, offset, length, asked, clock.nanoTime());
     return number == 0 ? ClientSession.BACK_PRESSURED : number;
   }
 
@@ -236,11 +242,11 @@ public final class SessionRequests {
 
   void onQueryAnswer(Reply reply, long nowNs) {
     boolean hasPosition = reply.kind == Reply.Kind.QUERY_POSITION;
-    int length = reply.length - (hasPosition ? PositionRequest.POSITION_LENGTH : 0);
     if (observer != null) {
       observer.onAnswer(reply.nodeId, nowNs);
     }
     PositionRequest wanted = queries.positionOf(reply.number);
+    int length = reply.length - (wanted == null ? 0 : wanted.length());
     boolean isWellFormed = length >= 0 && hasPosition == (wanted != null);
     if (!isWellFormed || isOutdated(reply) || !queries.remove(reply.number)) {
       return;
@@ -248,13 +254,16 @@ public final class SessionRequests {
     answeredFrom = reply.sequence;
     onSeen(reply.sequence);
     if (hasPosition) {
-      int end = reply.offset + length;
+      int end = reply.offset + reply.length - PositionRequest.POSITION_LENGTH;
       var last =
           new SessionListener.LastOutput(
               wanted,
               reply.buffer.getLong(end, ByteOrder.LITTLE_ENDIAN),
               reply.buffer.getLong(end + Long.BYTES, ByteOrder.LITTLE_ENDIAN),
-              port.answeringCluster());
+              port.answeringCluster(),
+              wanted.wantsLossEpoch()
+                  ? reply.buffer.getLong(end - Long.BYTES, ByteOrder.LITTLE_ENDIAN)
+                  : 0);
       DirectBuffer answer = new UnsafeBuffer(reply.buffer, reply.offset, length);
       listener.onQueryAnswer(reply.number, reply.sequence, reply.nodeId, last, answer);
     } else {

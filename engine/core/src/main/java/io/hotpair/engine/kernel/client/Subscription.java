@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.client;
 
 import io.hotpair.engine.kernel.outputs.OutputInbox;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
+import java.nio.ByteOrder;
 
 /**
  * Subscribes to one stream of outputs. This class reports the subscriber's position to the nodes
@@ -23,6 +24,7 @@ public final class Subscription {
 
   private boolean isReportDue = true;
   private long nextReportNs;
+  private long lossEpoch;
 
   /**
    * Creates a subscription that starts at the merge's position. Nothing is sent before the first
@@ -46,6 +48,12 @@ public final class Subscription {
   public void onReply(Reply reply, long nowNs) {
     assert reply.isForSubscriber(id()) : reply.kind;
     int ask = merge.ask();
+    if (reply.kind == Reply.Kind.OUTPUT || reply.kind == Reply.Kind.OUTPUT_PACK) {
+      lossEpoch = reply.sequence;
+    } else if (reply.kind == Reply.Kind.OUTPUTS_UP_TO) {
+      boolean isStated = reply.length >= Long.BYTES;
+      lossEpoch = isStated ? reply.buffer.getLong(reply.offset, ByteOrder.LITTLE_ENDIAN) : 0;
+    }
     switch (reply.kind) {
       case OUTPUT -> inbox.onRecord(reply.nodeId, reply.buffer, reply.offset, reply.length, nowNs);
       case OUTPUT_PACK -> inbox.onPack(reply.nodeId, reply.buffer, reply.offset, reply.length);
@@ -74,6 +82,11 @@ public final class Subscription {
     }
     isReportDue = !port.follow(request, merge);
     nextReportNs = nowNs + merge.followIntervalNs();
+  }
+
+  /** Returns the loss epoch of the node that has sent the last frame, or 0 (O11). */
+  public long lossEpoch() {
+    return lossEpoch;
   }
 
   /** Restarts the subscription after the given output. */

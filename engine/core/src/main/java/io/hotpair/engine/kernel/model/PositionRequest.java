@@ -13,6 +13,9 @@ public record PositionRequest(long owner, String stream, boolean isForbidden) {
   /** The length of the number and the epoch that follow the service's answer. */
   public static final int POSITION_LENGTH = 2 * Long.BYTES;
 
+  /** Takes the place of a stream's owner, to ask for the loss epoch before the position (O11). */
+  private static final long WITH_LOSS_EPOCH = -2;
+
   private static final int MAX_NAME_LENGTH = 64;
 
   /** Throws {@link IllegalArgumentException} if no stream can have a name of this length. */
@@ -33,5 +36,19 @@ public record PositionRequest(long owner, String stream, boolean isForbidden) {
       throw new IllegalArgumentException("owner " + owner + " must not be negative");
     }
     return new PositionRequest(owner, "", false);
+  }
+
+  /** Like {@link #ofStream}, but also asks for the loss epoch. */
+  public static PositionRequest withLossEpoch(String name) {
+    return new PositionRequest(WITH_LOSS_EPOCH, ofStream(name).stream, false);
+  }
+
+  public boolean wantsLossEpoch() {
+    return owner == WITH_LOSS_EPOCH && !stream.isEmpty();
+  }
+
+  /** Returns how many bytes follow the service's answer. */
+  public int length() {
+    return POSITION_LENGTH + (wantsLossEpoch() ? Long.BYTES : 0);
   }
 }

@@ -34,6 +34,7 @@ import io.hotpair.engine.kernel.node.sessions.IngressFeed;
 import io.hotpair.engine.kernel.outputs.HeldOutputs;
 import io.hotpair.engine.kernel.outputs.OutputLog;
 import io.hotpair.engine.kernel.outputs.OutputSender;
+import io.hotpair.engine.kernel.state.LossEpoch;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.kernel.state.StateRestorer;
@@ -168,6 +169,7 @@ public final class Node implements AutoCloseable {
             settings.durability(),
             new SwitchoverDelay(nodeSettings.protocol().timeouts()),
             register,
+            state.outputStreams() == null ? new LossEpoch() : state.outputStreams().lossEpoch(),
             ports);
     admitter = new Admitter(protocol, pipeline, ports.network());
     joinProgress = new JoinProgress(protocol, pipeline, applyStage, ports.snapshots());

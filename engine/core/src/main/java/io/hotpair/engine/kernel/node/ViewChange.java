@@ -12,6 +12,7 @@ import io.hotpair.engine.kernel.node.ports.NodeEvents;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
 import io.hotpair.engine.kernel.node.sessions.IngressFeed;
+import io.hotpair.engine.kernel.state.LossEpoch;
 import io.hotpair.engine.kernel.state.LossField;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.protocol.View;
@@ -46,6 +47,7 @@ final class ViewChange {
   private final RolePublisher role;
   private final SwitchoverDelay switchoverDelay;
   private final @Nullable StoredRegister register;
+  private final LossEpoch ofOutputs;
   private long installedNs;
 
   ViewChange(
@@ -56,6 +58,7 @@ final class ViewChange {
       Durability durability,
       SwitchoverDelay switchoverDelay,
       @Nullable StoredRegister register,
+      LossEpoch ofOutputs,
       NodePorts ports) {
     this.protocol = protocol;
     this.pipeline = pipeline;
@@ -64,6 +67,7 @@ final class ViewChange {
     this.durability = durability;
     this.switchoverDelay = switchoverDelay;
     this.register = register;
+    this.ofOutputs = ofOutputs;
     nodeId = protocol.self().nodeId();
     journal = ports.journal();
     output = ports.network();
@@ -186,6 +190,7 @@ final class ViewChange {
 
   private void installView(View view) {
     assert view.version() > protocol.view().version() : "views only move forward";
+    ofOutputs.announce(lossUpTo(view.epoch()));
     protocol.installView(view);
     switchoverDelay.across(protocol.sites().roundTripNs());
     startEpochIfDue();

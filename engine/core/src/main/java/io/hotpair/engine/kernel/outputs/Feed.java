@@ -5,8 +5,10 @@ import io.hotpair.journal.record.OutputPackReader;
 import io.hotpair.journal.record.OutputPackWriter;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.PackLayout;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -33,6 +35,11 @@ final class Feed {
 
   private final int packBytes;
 
+  /** Is read for each frame, because the log grows while a lagging feed reads it (O11). */
+  private final LongSupplier lossEpoch;
+
+  private final UnsafeBuffer statusPayload = new UnsafeBuffer(new byte[Long.BYTES]);
+
   private OutputSender.Clients shared = OutputSender.Clients.NONE;
   private long lastPacked;
   private long lastOnOwnChannel;
@@ -46,7 +53,13 @@ final class Feed {
   private final AtomicReference<FollowRequest> posted = new AtomicReference<>();
   private volatile boolean isGivenUp;
 
-  Feed(FollowRequest request, long streamId, AnswerChannel channel, int packBytes) {
+  Feed(
+      FollowRequest request,
+      long streamId,
+      AnswerChannel channel,
+      int packBytes,
+      LongSupplier lossEpoch) {
+    this.lossEpoch = lossEpoch;
     this.request = request;
     this.streamId = streamId;
     this.channel = channel;
@@ -59,7 +72,7 @@ final class Feed {
 
   /** Returns a new feed on the same channel that starts at the position in the given request. */
   Feed restarted(FollowRequest again) {
-    return new Feed(again, streamId, channel, packBytes);
+    return new Feed(again, streamId, channel, packBytes, lossEpoch);
   }
 
   FollowRequest request() {
@@ -207,7 +220,7 @@ final class Feed {
     AnswerChannel answers = shared.answerChannel(request);
     AnswerChannel to = answers == null ? channel : answers;
     boolean isSent =
-        to.send(status, request.followerId(), last, 0, buffer, offset, length)
+        to.send(status, request.followerId(), last, lossEpoch.getAsLong(), buffer, offset, length)
             == AnswerChannel.Result.SENT;
     if (isSent && answers == null) {
       lastOnOwnChannel = last;
@@ -258,9 +271,11 @@ final class Feed {
   boolean sendStatus(long last, int rules) {
     long id = request.followerId();
     long number = request.isProbe() ? last : stoppedNumber;
+    statusPayload.putLong(0, lossEpoch.getAsLong(), ByteOrder.LITTLE_ENDIAN);
     AnswerChannel.Result result =
         stopped == null
-            ? channel.send(AnswerChannel.Status.OUTPUTS_UP_TO, id, last, rules, NOTHING, 0, 0)
+            ? channel.send(
+                AnswerChannel.Status.OUTPUTS_UP_TO, id, last, rules, statusPayload, 0, Long.BYTES)
             : channel.send(
                 stopped, id, number, stoppedEpoch, stoppedText, 0, stoppedText.capacity());
     return result != AnswerChannel.Result.BACK_PRESSURED;

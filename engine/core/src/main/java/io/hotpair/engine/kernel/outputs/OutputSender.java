@@ -296,7 +296,13 @@ public final class OutputSender {
       nextStatusNs = nowNs;
     }
     AnswerChannel channel = opener.open(request.responseStreamId(), request.responseChannel());
-    Feed feed = new Feed(request, streamOf(request), channel, packBytes);
+    Feed feed =
+        new Feed(
+            request,
+            streamOf(request),
+            channel,
+            packBytes,
+            streams == null ? () -> 0 : streams.lossEpoch()::stated);
     Subscriber subscriber = new Subscriber(feed, queue.join(feed.streamId()), this::send, nowNs);
     subscriber.refusal =
         noRoom == null ? OutputStreams.whyMissing(streams, request.streamName()) : noRoom;

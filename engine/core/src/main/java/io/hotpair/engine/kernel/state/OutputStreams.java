@@ -49,6 +49,7 @@ public final class OutputStreams implements Outputs {
   private boolean isEnabled;
   private long position;
   private long epoch;
+  private final LossEpoch lossEpoch;
   private long madeBy;
   private long timestampNs;
 
@@ -56,8 +57,10 @@ public final class OutputStreams implements Outputs {
       AnswerOutput output,
       OutputDigest digest,
       HostFailure failure,
+      LossEpoch lossEpoch,
       Limit markInterval,
       String... names) {
+    this.lossEpoch = lossEpoch;
     markMask = markInterval.value() - 1;
     this.failure = failure;
     this.output = output;
@@ -222,6 +225,11 @@ public final class OutputStreams implements Outputs {
   /** Returns the epoch of the record being applied, or 0 if no record was applied since startup. */
   public long epoch() {
     return epoch;
+  }
+
+  /** Returns the name of the history to which these outputs belong (O11). */
+  public LossEpoch lossEpoch() {
+    return lossEpoch;
   }
 
   /** Returns the epoch of a stream's last output, or 0 if there is none. */

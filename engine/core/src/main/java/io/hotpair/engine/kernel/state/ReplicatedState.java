@@ -40,6 +40,10 @@ public final class ReplicatedState implements ServiceContext {
   private final Long2ObjectHashMap<Session> sessions = new Long2ObjectHashMap<>();
   private final TimerTable timers = new TimerTable();
   private final OutputDigest digest = new OutputDigest();
+
+  /** Is kept without outputs too, because a later build may add some. */
+  private final LossEpoch lossEpoch = new LossEpoch();
+
   private final ClosedSessions closed;
   private final Capacities capacities;
   private final HostFailure hostFailure = new HostFailure();
@@ -174,9 +178,10 @@ public final class ReplicatedState implements ServiceContext {
       case SESSION_NAME -> onSessionName(record);
       case LINK_MOVE -> onLinkMove(record);
       case TIMER -> onTimer(RecordNumbers.timerId(record), record.timestampNs());
-      case RULES -> onRulesRecord(record);
+      case RULES -> onRulesRecord(epoch, record);
       case EPOCH_START ->
-          reportLoss(LossField.of(record.buffer(), record.offset(), record.length()), record);
+          reportLoss(
+              epoch, LossField.of(record.buffer(), record.offset(), record.length()), record);
       case ADMIT, CANCEL_ADMIT, OUTPUT, QUERY, NULL_VAL -> {
         // These records do not affect the service.
       }
@@ -374,9 +379,12 @@ public final class ReplicatedState implements ServiceContext {
     }
   }
 
-  private void reportLoss(long lossEpoch, Operation record) {
-    if (lossEpoch != LossField.NONE) {
-      calls.onHistoryLoss(new HistoryLoss(lossEpoch, record.sequence() - 1, record.timestampNs()));
+  private void reportLoss(long epoch, long reported, Operation record) {
+    if (RulesFeature.LOSSES_ARE_REPORTED.isIn(rules)) {
+      lossEpoch.onRecord(epoch, reported);
+    }
+    if (reported != LossField.NONE) {
+      calls.onHistoryLoss(new HistoryLoss(reported, record.sequence() - 1, record.timestampNs()));
       senders.finishClosing(record.timestampNs());
     }
   }
@@ -407,7 +415,7 @@ public final class ReplicatedState implements ServiceContext {
     }
   }
 
-  private void onRulesRecord(Operation record) {
+  private void onRulesRecord(long epoch, Operation record) {
     boolean wereSendersKnown = RulesFeature.SENDERS_ARE_KNOWN.isIn(rules);
     int stated = RecordNumbers.window(record);
     if (stated != WindowField.ABSENT && !RulesFeature.SESSIONS_KEEP_THEIR_WINDOW.isIn(rules)) {
@@ -421,7 +429,7 @@ public final class ReplicatedState implements ServiceContext {
       // Under the former rules, the buffer of a restored node differs from a running node's.
       senders.reportEarlierNames(record.timestampNs(), this::cleanOutputBuffer);
     }
-    reportLoss(LossField.ofRules(record), record);
+    reportLoss(epoch, LossField.ofRules(record), record);
   }
 
   /**
@@ -503,7 +511,7 @@ public final class ReplicatedState implements ServiceContext {
    */
   public void writeSnapshot(SnapshotOutput out) {
     new StateSnapshotWriter(out, capacities.get(Capacity.SNAPSHOT_IDS_PER_FRAME))
-        .write(sessions, names, timers, digest, closed, outputs, rules);
+        .write(sessions, names, timers, digest, closed, outputs, rules, lossEpoch.applied());
     service.writeSnapshot(out);
   }
 
@@ -520,6 +528,7 @@ public final class ReplicatedState implements ServiceContext {
         new StateSnapshotReader(
             sessions, names, timers, digest, closed, outputs, window, cacheMemory);
     useRules(reader.read(snapshot));
+    lossEpoch.restore(reader.lossEpoch());
     calls.readSnapshot(snapshot);
   }
 
@@ -531,6 +540,7 @@ public final class ReplicatedState implements ServiceContext {
     replies.onCachesChanged();
     timers.clear();
     closed.clear();
+    lossEpoch.restore(0);
     if (outputs != null) {
       outputs.clear();
     }
@@ -604,7 +614,12 @@ public final class ReplicatedState implements ServiceContext {
     if (outputs == null) {
       outputs =
           new OutputStreams(
-              output, digest, hostFailure, capacities.get(Capacity.MARK_INTERVAL), streams);
+              output,
+              digest,
+              hostFailure,
+              lossEpoch,
+              capacities.get(Capacity.MARK_INTERVAL),
+              streams);
       updateOutputsEnabled();
     } else if (!outputs.names().equals(List.of(streams))) {
       throw new IllegalStateException(

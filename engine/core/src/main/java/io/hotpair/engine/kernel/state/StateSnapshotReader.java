@@ -9,6 +9,7 @@ import io.hotpair.engine.kernel.state.sbe.EndingSessionDecoder;
 import io.hotpair.engine.kernel.state.sbe.FirstGenerationDecoder;
 import io.hotpair.engine.kernel.state.sbe.LastGenerationDecoder;
 import io.hotpair.engine.kernel.state.sbe.LinkBindingDecoder;
+import io.hotpair.engine.kernel.state.sbe.LossEpochDecoder;
 import io.hotpair.engine.kernel.state.sbe.LostNameDecoder;
 import io.hotpair.engine.kernel.state.sbe.MessageHeaderDecoder;
 import io.hotpair.engine.kernel.state.sbe.NameChecksumsDecoder;
@@ -49,11 +50,13 @@ final class StateSnapshotReader {
   private final NameChecksumsDecoder nameChecksums = new NameChecksumsDecoder();
   private final EndingSessionDecoder endingSession = new EndingSessionDecoder();
   private final SessionWindowDecoder sessionWindow = new SessionWindowDecoder();
+  private final LossEpochDecoder lossEpoch = new LossEpochDecoder();
   private final StateEndDecoder stateEnd = new StateEndDecoder();
   private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
   private final Limit cacheBytes = Capacities.PRODUCTION.get(Capacity.REPLY_CACHE_BYTES);
   private Session session;
   private int repliesLeft;
+  private long lastLoss;
 
   /** The window of the next session or name. */
   private int window;
@@ -116,6 +119,7 @@ final class StateSnapshotReader {
       case TimerStateDecoder.TEMPLATE_ID -> onTimer(buffer, body);
       case ClosedSessionsDecoder.TEMPLATE_ID -> onClosedSessions(buffer, body);
       case OutputStreamsDecoder.TEMPLATE_ID -> onOutputStreams(buffer, body);
+      case LossEpochDecoder.TEMPLATE_ID -> onLossEpoch(buffer, body);
       case StateEndDecoder.TEMPLATE_ID -> onEnd(buffer, body);
       default -> throw new IllegalArgumentException("frame of an unknown kind among the sessions");
     }
@@ -269,6 +273,15 @@ final class StateSnapshotReader {
           new OutputStreams.Stream(row.number(), row.outputEpoch(), row.position(), row.mark());
       streams.restore(row.streamId(), stream);
     }
+  }
+
+  private void onLossEpoch(DirectBuffer buffer, int body) {
+    lastLoss = lossEpoch.wrap(buffer, body, header.blockLength(), header.version()).epoch();
+  }
+
+  /** Returns the snapshot's {@link LossEpoch}, or 0 if it has none. */
+  long lossEpoch() {
+    return lastLoss;
   }
 
   private void onEnd(DirectBuffer buffer, int body) {

@@ -9,6 +9,7 @@ import io.hotpair.engine.kernel.state.sbe.EndingSessionEncoder;
 import io.hotpair.engine.kernel.state.sbe.FirstGenerationEncoder;
 import io.hotpair.engine.kernel.state.sbe.LastGenerationEncoder;
 import io.hotpair.engine.kernel.state.sbe.LinkBindingEncoder;
+import io.hotpair.engine.kernel.state.sbe.LossEpochEncoder;
 import io.hotpair.engine.kernel.state.sbe.LostNameEncoder;
 import io.hotpair.engine.kernel.state.sbe.MessageHeaderEncoder;
 import io.hotpair.engine.kernel.state.sbe.NameChecksumsEncoder;
@@ -55,6 +56,7 @@ final class StateSnapshotWriter {
   private final NameChecksumsEncoder nameChecksums = new NameChecksumsEncoder();
   private final EndingSessionEncoder endingSession = new EndingSessionEncoder();
   private final SessionWindowEncoder sessionWindow = new SessionWindowEncoder();
+  private final LossEpochEncoder lossEpoch = new LossEpochEncoder();
   private final StateEndEncoder stateEnd = new StateEndEncoder();
   private boolean hasWindows;
   private int lastWindow;
@@ -71,7 +73,8 @@ final class StateSnapshotWriter {
       OutputDigest outputs,
       ClosedSessions closed,
       OutputStreams streams,
-      RuleVersions rules) {
+      RuleVersions rules,
+      long lastLoss) {
     hasWindows = RulesFeature.SESSIONS_KEEP_THEIR_WINDOW.isIn(rules);
     List<Session> sorted =
         sessions.values().stream().sorted(Comparator.comparingLong(Session::id)).toList();
@@ -89,6 +92,10 @@ final class StateSnapshotWriter {
     }
     if (streams != null) {
       outputStreams(streams);
+    }
+    if (lastLoss != 0) {
+      lossEpoch.wrapAndApplyHeader(frame, 0, header).epoch(lastLoss);
+      output.frame(frame, 0, lossEpoch.limit());
     }
     stateEnd
         .wrapAndApplyHeader(frame, 0, header)

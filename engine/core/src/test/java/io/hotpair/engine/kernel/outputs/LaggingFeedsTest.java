@@ -107,7 +107,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
 
   private Feed follow(long streamId, long number, long epoch) {
     FollowRequest request = new FollowRequest(1, 1, 1, streamId, "", number, epoch, 1, "");
-    Feed feed = new Feed(request, streamId, this, PackLayout.MAX_LENGTH);
+    Feed feed = new Feed(request, streamId, this, PackLayout.MAX_LENGTH, () -> 0);
     late.take(
         new LaggingFeed(
             feed,

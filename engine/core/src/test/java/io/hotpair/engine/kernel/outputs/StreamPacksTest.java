@@ -119,7 +119,11 @@ class StreamPacksTest {
           public void close() {}
         };
     return new Feed(
-        new FollowRequest(1, 0, 1, -1, "", 0, 0, 1, ""), -1, channel, PackLayout.MAX_LENGTH);
+        new FollowRequest(1, 0, 1, -1, "", 0, 0, 1, ""),
+        -1,
+        channel,
+        PackLayout.MAX_LENGTH,
+        () -> 0);
   }
 
   private boolean sendNext(Feed feed) {

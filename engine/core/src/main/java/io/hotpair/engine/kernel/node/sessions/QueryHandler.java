@@ -120,9 +120,7 @@ public final class QueryHandler {
   }
 
   private void ask(Operation request, @Nullable PositionRequest wanted, long applied) {
-    int maxLength =
-        ReplicatedService.MAX_ANSWER_LENGTH
-            - (wanted == null ? 0 : PositionRequest.POSITION_LENGTH);
+    int maxLength = ReplicatedService.MAX_ANSWER_LENGTH - (wanted == null ? 0 : wanted.length());
     int offset = request.offset() + QueryDecoder.BLOCK_LENGTH;
     int length = request.length() - QueryDecoder.BLOCK_LENGTH;
     int answerLength;
@@ -143,7 +141,7 @@ public final class QueryHandler {
     } else if (wanted == null) {
       send(Status.QUERY_ANSWERED, request, applied, answer.content(), answerLength);
     } else {
-      int total = answerLength + PositionRequest.POSITION_LENGTH;
+      int total = answerLength + wanted.length();
       send(Status.QUERY_POSITION, request, applied, answer.content(), total);
     }
   }
@@ -152,8 +150,12 @@ public final class QueryHandler {
   private void appendPosition(PositionRequest wanted, int index) {
     OutputStreams streams = state.outputStreams();
     long streamId = wanted.stream().isEmpty() ? wanted.owner() : streams.idOf(wanted.stream());
-    answer.putLong(index, streams.lastNumber(streamId), ByteOrder.LITTLE_ENDIAN);
-    answer.putLong(index + Long.BYTES, streams.lastEpoch(streamId), ByteOrder.LITTLE_ENDIAN);
+    if (wanted.wantsLossEpoch()) {
+      answer.putLong(index, streams.lossEpoch().stated(), ByteOrder.LITTLE_ENDIAN);
+    }
+    int at = index + wanted.length() - PositionRequest.POSITION_LENGTH;
+    answer.putLong(at, streams.lastNumber(streamId), ByteOrder.LITTLE_ENDIAN);
+    answer.putLong(at + Long.BYTES, streams.lastEpoch(streamId), ByteOrder.LITTLE_ENDIAN);
   }
 
   /**

@@ -14,6 +14,8 @@ import io.hotpair.engine.service.Operation;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.sbe.RecordKind;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
@@ -43,12 +45,15 @@ public final class History {
   private final Long2ObjectHashMap<SessionHistory> sessions = new Long2ObjectHashMap<>();
   private final Long2ObjectHashMap<SessionHistory> names = new Long2ObjectHashMap<>();
   private final Long2ObjectHashMap<Known> outputs = new Long2ObjectHashMap<>();
+  private final Map<OutputName, Long> namedOutputs = new HashMap<>();
   private final Long2LongHashMap released = new Long2LongHashMap(NONE);
   private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
   private long releasedPosition;
   private long answered;
   private long lastAnswered;
   private boolean isTruncated;
+
+  private record OutputName(long streamId, long lossEpoch, long number) {}
 
   private static final class SessionHistory {
     private final Known sequences = new Known();
@@ -241,6 +246,14 @@ public final class History {
       throw new Violation(
           "outputs-are-history",
           name + " takes output " + number + " of record " + madeBy + ", it was of " + known);
+    }
+  }
+
+  /** Checks that a loss epoch and a number name one output, even across lost histories (O11). */
+  void onOutputIn(long lossEpoch, long streamId, long number, long stateHash) {
+    OutputName name = new OutputName(streamId, lossEpoch, number);
+    if (lossEpoch != 0 && namedOutputs.computeIfAbsent(name, key -> stateHash) != stateHash) {
+      throw new Violation("one-output-per-name", "two different outputs are " + name);
     }
   }
 
