@@ -246,6 +246,10 @@ class Client:
         """Like query, but also returns where the outputs begin that the answer does not reflect."""
         return self._ask(b"P", query, timeout)
 
+    def query_for_feed(self, query: bytes, timeout: float = _QUERY_S) -> tuple[bytes, Position]:
+        """Like query_with_position, but the token is the session of the stream's MoldUDP64 feed."""
+        return self._ask(b"F", query, timeout)
+
     def seek(self, position: Position) -> None:
         """Continues a subscription at another position, with a new login."""
         if self.next_operation:

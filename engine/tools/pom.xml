@@ -51,6 +51,13 @@
       <artifactId>slf4j-nop</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- An independent MoldUDP64 client. -->
+    <dependency>
+      <groupId>com.paritytrading.nassau</groupId>
+      <artifactId>nassau-core</artifactId>
+      <version>${nassau.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Lets tests generate a build with another wire protocol version. -->
     <dependency>
       <groupId>uk.co.real-logic</groupId>

@@ -28,6 +28,7 @@ final class SmallerCommands {
           "systemctl kill .*", // needs systemd; DoctorNetworkIT kills the primary under load
           "docs/gateway/run", // GatewayExampleIT
           "\\./hotpair gateway .*", // GatewayIT
+          "\\./hotpair feed .*", // FeedIT
           "(perf|jfr|podman) .*", // third-party tools
           ".*kubectl .*|docs/kubernetes/pods .*|.* monday.*|.* key cluster\\.key", // ApiServerIT
           // Drill variants: DrillIT

@@ -26,6 +26,7 @@ class GatewayExampleIT {
             .orElseThrow();
     Program.of("tar", "-xzf", packed, "-C", archive, "--strip-components=1").expect(0);
     assertTrue(Files.exists(archive.resolve("systemd/hotpair-gateway.service")));
+    assertTrue(Files.exists(archive.resolve("systemd/hotpair-feed.service")));
     String output =
         Program.of(
                 archive.resolve("docs/gateway/run"),

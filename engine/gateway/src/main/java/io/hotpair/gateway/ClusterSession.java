@@ -76,6 +76,7 @@ interface ClusterSession extends AutoCloseable {
       return switch (kind) {
         case ORDINARY -> client.query(query, 0, length);
         case LINEARIZABLE -> client.queryLinearizable(query, 0, length);
+        case FOR_FEED -> client.queryWithLossEpoch(target.value(), query, 0, length);
         case WITH_POSITION ->
             target.kind() == UserTarget.Kind.STREAM
                 ? client.queryWithPosition(target.value(), query, 0, length)

@@ -1,6 +1,7 @@
 package io.hotpair.gateway;
 
 import io.hotpair.gateway.access.Accepted;
+import io.hotpair.gateway.access.RateLimit;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.channels.SelectionKey;

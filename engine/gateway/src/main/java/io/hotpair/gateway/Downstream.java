@@ -2,6 +2,7 @@ package io.hotpair.gateway;
 
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.client.QueryPosition;
+import io.hotpair.gateway.access.FeedSession;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
@@ -112,6 +113,18 @@ final class Downstream {
           last == null ? 0 : HistoryToken.ofOutput(last.lineage(), last.number(), last.epoch()));
       bytes.putLong(last == null ? 0 : last.number() + 1);
       put(content, offset, length);
+    }
+  }
+
+  /** Like {@link #sendQueryAnswer}, with a feed's session in the place of the token. */
+  void sendFeedAnswer(long id, FeedSession session, long next, DirectBuffer content) {
+    int length = content.capacity();
+    if (QUERY_PREFIX_LENGTH + length > Soup.MAX_PAYLOAD_LENGTH) {
+      sendQueryAnswer(id, TOO_LONG, null, content, 0, 0);
+    } else if (beginPacket(Soup.QUERY_ANSWER, QUERY_PREFIX_LENGTH + length)) {
+      session.putInto(bytes.putLong(id).put(OK));
+      bytes.putLong(next);
+      put(content, 0, length);
     }
   }
 

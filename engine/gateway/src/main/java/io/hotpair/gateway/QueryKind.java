@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 enum QueryKind {
   ORDINARY,
   LINEARIZABLE,
-  WITH_POSITION;
+  WITH_POSITION,
+  FOR_FEED;
 
   /** Returns the kind that a packet's letter stands for, or null. */
   static @Nullable QueryKind of(byte letter) {
@@ -14,6 +15,7 @@ enum QueryKind {
       case 'O' -> ORDINARY;
       case 'L' -> LINEARIZABLE;
       case 'P' -> WITH_POSITION;
+      case 'F' -> FOR_FEED;
       default -> null;
     };
   }

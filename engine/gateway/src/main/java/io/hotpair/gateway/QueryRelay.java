@@ -2,6 +2,7 @@ package io.hotpair.gateway;
 
 import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.QueryPosition;
+import io.hotpair.gateway.access.FeedSession;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -27,6 +28,10 @@ final class QueryRelay {
       "QUERY_FORBIDDEN: This user is not listed in hotpair.gateway.query.users.";
   private static final String NO_TARGET =
       "QUERY_FORBIDDEN: For a position, this user needs an entry like alice=owner:1 in hotpair.gateway.query.users.";
+  private static final String NO_STREAM =
+      "QUERY_FORBIDDEN: For a feed's position, this user's target must be a public stream.";
+  private static final String NO_SESSION =
+      "the node has not named its history, which needs rules version 11. Log in again once all nodes are upgraded";
   private static final String TIMED_OUT =
       "QUERY_TIMEOUT: No node has answered within 10 s. Ask again later.";
 
@@ -38,6 +43,9 @@ final class QueryRelay {
   private final LongArrayList ids = new LongArrayList(MAX_UNANSWERED, 0);
   private final LongArrayList numbers = new LongArrayList(MAX_UNANSWERED, 0);
   private final LongArrayList deadlinesNs = new LongArrayList(MAX_UNANSWERED, 0);
+
+  /** The session's numbers of those queries that are for a feed. */
+  private final LongArrayList forFeed = new LongArrayList(MAX_UNANSWERED, 0);
 
   /** Whether the last query is still waiting for the session to accept it. */
   private boolean isWaiting;
@@ -82,6 +90,8 @@ final class QueryRelay {
       refuse(id, FORBIDDEN);
     } else if (kind == QueryKind.WITH_POSITION && target.kind() == UserTarget.Kind.SESSION) {
       refuse(id, NO_TARGET);
+    } else if (kind == QueryKind.FOR_FEED && target.kind() != UserTarget.Kind.STREAM) {
+      refuse(id, NO_STREAM);
     } else if (clock.nanoTime() - deadlineNs > 0) {
       refuse(id, TIMED_OUT);
     } else {
@@ -93,6 +103,9 @@ final class QueryRelay {
         ids.addLong(id);
         numbers.addLong(number);
         deadlinesNs.addLong(deadlineNs);
+        if (kind == QueryKind.FOR_FEED) {
+          forFeed.addLong(number);
+        }
       } catch (RuntimeException e) {
         // The query is too long, or a subscriber gets no session.
         refuse(id, refusal(String.valueOf(e.getMessage())));
@@ -106,6 +119,19 @@ final class QueryRelay {
     int index = numbers.indexOf(number);
     if (index >= 0) {
       downstream.sendQueryAnswer(ids.getLong(index), Downstream.OK, last, buffer, offset, length);
+      remove(index);
+    }
+  }
+
+  void onAnswerIn(long lossEpoch, long number, QueryPosition last, DirectBuffer answer) {
+    if (!forFeed.containsLong(number)) {
+      onAnswer(number, last, answer, 0, answer.capacity());
+    } else if (lossEpoch == 0) {
+      onRefused(number, NO_SESSION);
+    } else {
+      int index = numbers.indexOf(number);
+      FeedSession session = new FeedSession(last.clusterId(), last.stream(), lossEpoch);
+      downstream.sendFeedAnswer(ids.getLong(index), session, last.number() + 1, answer);
       remove(index);
     }
   }
@@ -158,7 +184,7 @@ final class QueryRelay {
 
   private void remove(int index) {
     ids.removeAt(index);
-    numbers.removeAt(index);
+    forFeed.removeLong(numbers.removeAt(index));
     deadlinesNs.removeAt(index);
   }
 
@@ -182,6 +208,17 @@ final class QueryRelay {
         int offset,
         int length) {
       queries().onAnswer(query, position, buffer, offset, length);
+    }
+
+    @Override
+    default void onQueryAnswerIn(
+        long lossEpoch,
+        QueryPosition position,
+        long query,
+        long sequence,
+        int nodeId,
+        DirectBuffer answer) {
+      queries().onAnswerIn(lossEpoch, query, position, answer);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
 import io.hotpair.gateway.access.Accepted;
 import io.hotpair.gateway.access.LoginAcceptor;
+import io.hotpair.gateway.access.RateLimit;
 import io.hotpair.gateway.access.Reloader;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -55,6 +55,24 @@ class GatewayQueriesTest extends GatewayFixture {
   }
 
   @Test
+  void shouldGiveALateJoinerTheFeedsSessionAndNextNumber() throws IOException {
+    start(Map.of(Setting.GATEWAY_QUERY_USERS, "md, fills"));
+    NassauClient bob = gateway.open("bob", 1);
+    count(bob, 1, 3);
+    try (RunningFeed feed = new RunningFeed(pair.settings());
+        Asker md = new Asker("md");
+        Asker fills = new Asker("fills")) {
+      assertContains(fills.ask('F', SHORT), "R QUERY_FORBIDDEN", "public stream");
+      assertEquals("K 3", md.ask('F', SHORT));
+      count(bob, 4, 4);
+
+      RunningFeed.Received next = feed.await(it -> it.messages().contains("8:4"));
+      assertEquals(next.session(), md.token);
+      assertEquals(4, md.next);
+    }
+  }
+
+  @Test
   void shouldRespondOnceToEachQueryOfASlowReader() throws IOException {
     start(Map.of(Setting.GATEWAY_QUERY_USERS, "md"));
     try (Asker md = new Asker("md")) {

@@ -1,6 +1,8 @@
 package io.hotpair.gateway;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.hotpair.engine.backup.Backup;
 import io.hotpair.engine.backup.BackupContext;
@@ -14,7 +16,9 @@ import io.hotpair.engine.replica.ReplicaContext;
 import io.hotpair.engine.watchdog.Watchdog;
 import io.hotpair.testing.Await;
 import java.io.IOException;
+import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -119,6 +123,60 @@ class LostHistoryTest extends GatewayFixture {
       idle.expect("end");
       idle.close();
       gateway.awaitLogged("SUBSCRIPTION_STOPPED: history differs from output 6 on");
+    }
+  }
+
+  @Test
+  @SuppressWarnings("try") // the node only needs to run
+  void shouldStartANewSessionOfTheFeedAfterAForcedPromotion() throws Exception {
+    int stale = 1 - pair.primary();
+    try (RunningFeed feed = new RunningFeed(pair.settings());
+        DatagramChannel asker = RunningFeed.open("127.0.0.1")) {
+      pair.kill(stale);
+      gateway.open("bob", 1).add(1, 1);
+      RunningFeed.Received lost = feed.awaitMessages();
+      assertEquals(List.of("8:6"), lost.messages());
+      Settings watchdog = pair.settings().with(Setting.DIR, directory.resolve("cluster/watchdog"));
+      Settings node = node("cluster", stale);
+      pair.close();
+
+      try (Watchdog arbiter = Watchdog.launch(watchdog);
+          Replica promoted = launch(node)) {
+        Await.COMMANDS.until(
+            "the promotion", () -> arbiter.force(stale).handle((view, e) -> e == null).join());
+        assertEquals(6, feed.await(packet -> !packet.session().equals(lost.session())).number());
+        gateway.open("bob", 1).add(1, 10);
+
+        RunningFeed.Received next = feed.awaitMessages();
+        assertNotEquals(lost.session(), next.session());
+        assertEquals(List.of("8:15"), next.messages());
+        assertContains(feed.log.toString(), "FEED_SESSION_CHANGED: Session " + next.session());
+        assertEquals(List.of("8:4", "8:5"), feed.ask(asker, 4, 2).messages());
+      }
+    }
+  }
+
+  @Test
+  @SuppressWarnings("try") // the processes only need to run
+  void shouldStartANewSessionOfTheFeedAfterARestore() throws IOException {
+    Settings watchdog = pair.settings().with(Setting.DIR, directory.resolve("restored/watchdog"));
+    Settings nodeA = node("restored", 0);
+    Settings nodeB = node("restored", 1);
+    try (RunningFeed feed = new RunningFeed(pair.settings())) {
+      String before = feed.await(packet -> true).session();
+      pair.close();
+      Restore.run(
+          new RestoreContext()
+              .from(directory.resolve("backup"))
+              .node(nodeA)
+              .node(nodeB)
+              .watchdog(watchdog));
+
+      try (Watchdog arbiter = Watchdog.launch(watchdog);
+          Replica one = launch(nodeA);
+          Replica other = launch(nodeB)) {
+        assertEquals(4, feed.await(packet -> !packet.session().equals(before)).number());
+      }
     }
   }
 }

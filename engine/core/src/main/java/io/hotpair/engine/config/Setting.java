@@ -382,6 +382,55 @@ public enum Setting {
       TEXT,
       "",
       "Status addresses of the gateways whose round trips the console shows, as in `10.0.0.4:9871, 10.0.0.5:9871`. Only the console reads this setting."),
+  FEED_STREAM(Task.FEED, "hotpair.feed.stream", TEXT, "", "Name of the public stream to publish."),
+  FEED_DESTINATION(
+      Task.FEED,
+      "hotpair.feed.destination",
+      TEXT,
+      "",
+      "Multicast group and port of the feed, such as 239.1.1.1:30001. One unicast address works too."),
+  FEED_INTERFACE(
+      Task.FEED,
+      "hotpair.feed.interface",
+      TEXT,
+      "127.0.0.1",
+      "Name or address of the network interface for the feed's multicast."),
+  FEED_TTL(
+      Task.FEED,
+      "hotpair.feed.ttl",
+      whole(0, 255),
+      "1",
+      "Time to live of the feed's multicast. Each router on the way to a receiver needs 1 more."),
+  FEED_PACKET_LENGTH(
+      Task.FEED,
+      "hotpair.feed.packet.length",
+      whole(64, 65_507),
+      "1472",
+      "Length up to which messages share a packet, without the IP and UDP headers."),
+  FEED_REQUEST_LISTEN(
+      Task.FEED,
+      "hotpair.feed.request.listen",
+      TEXT,
+      "127.0.0.1:9872",
+      "Address and UDP port of the re-request server."),
+  FEED_REQUEST_NETWORKS(
+      Task.FEED,
+      "hotpair.feed.request.networks",
+      TEXT,
+      "127.0.0.0/8",
+      "The networks whose re-requests are answered, as entries like `10.1.0.0/16, 10.2.0.7`."),
+  FEED_REQUEST_RATE_MAX(
+      Task.FEED,
+      "hotpair.feed.request.rate.max",
+      whole(1, 1_000_000),
+      "2000",
+      "Maximum number of packets per second that the re-request server sends to one host. All hosts together get ten times as many."),
+  FEED_STATUS_LISTEN(
+      Task.FEED,
+      "hotpair.feed.status.listen",
+      TEXT,
+      "127.0.0.1:9873",
+      "Address and port for the feed's `/live`, `/ready`, `/status` and `/metrics` over HTTP. With `off`, there is no HTTP server."),
   VOLUME_SINGLE(
       Task.EXPERT,
       "hotpair.volume.single",
@@ -731,6 +780,7 @@ public enum Setting {
     THREADS("Threads and cores"),
     DISK("Snapshots and disk"),
     GATEWAY("SoupBinTCP gateway"),
+    FEED("MoldUDP64 feed"),
     EXPERT("Advanced"),
     GONE("Retired");
 

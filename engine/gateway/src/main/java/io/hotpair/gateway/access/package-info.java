@@ -1,7 +1,7 @@
 /**
  * Accepts TCP connections, and authenticates them with TLS and passwords, for the SoupBinTCP and
- * FIX gateways. This package knows neither protocol, and never contacts a cluster. It is not part
- * of the public API.
+ * FIX gateways. It also has what they share with the feed. This package knows no protocol, and
+ * never contacts a cluster. It is not part of the public API.
  */
 @NullMarked
 package io.hotpair.gateway.access;

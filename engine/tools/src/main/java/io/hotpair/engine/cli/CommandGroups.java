@@ -18,7 +18,7 @@ final class CommandGroups {
       List.of(
           new Group(
               "Run a cluster",
-              List.of("doctor", "node", "watchdog", "gateway", "key", "settings", "cache")),
+              List.of("doctor", "node", "watchdog", "gateway", "feed", "key", "settings", "cache")),
           new Group("Monitor", List.of("status", "console", "follow")),
           new Group(
               "Maintain", List.of("move", "switch", "drain", "snapshot", "backup", "journal")),

@@ -16,6 +16,7 @@ import io.hotpair.engine.operator.commands.AcceptReplayCommand;
 import io.hotpair.engine.operator.commands.BackupCommand;
 import io.hotpair.engine.operator.commands.ConsoleCommand;
 import io.hotpair.engine.operator.commands.DrainCommand;
+import io.hotpair.engine.operator.commands.FeedCommand;
 import io.hotpair.engine.operator.commands.FollowCommand;
 import io.hotpair.engine.operator.commands.GatewayCommand;
 import io.hotpair.engine.operator.commands.KeyCommand;
@@ -70,6 +71,7 @@ import picocli.CommandLine.Command;
       NodeCommand.class,
       WatchdogCommand.class,
       GatewayCommand.class,
+      FeedCommand.class,
       LoadCommand.class,
       FollowCommand.class,
       StatusCommand.class,
@@ -99,10 +101,11 @@ import picocli.CommandLine.Command;
 public final class Hotpair {
 
   private static final Set<String> LATENCY_SENSITIVE =
-      Set.of("node", "watchdog", "gateway", "load");
+      Set.of("node", "watchdog", "gateway", "feed", "load");
 
   /** Commands that must not wait for the reader of their log. */
-  private static final Set<String> SERVING = Set.of("node", "watchdog", "gateway", "console");
+  private static final Set<String> SERVING =
+      Set.of("node", "watchdog", "gateway", "feed", "console");
 
   /** Commands that print JSON or CSV, which the logging of a user's service must not corrupt. */
   private static final Set<String> PRINTING_DATA = Set.of("doctor", "follow", "journal", "load");

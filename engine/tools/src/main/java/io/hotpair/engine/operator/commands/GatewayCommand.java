@@ -2,10 +2,8 @@ package io.hotpair.engine.operator.commands;
 
 import io.hotpair.engine.command.SettingsOptions;
 import io.hotpair.engine.command.Subcommand;
-import io.hotpair.engine.config.IdlePolicy;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.internal.host.IdleMode;
 import io.hotpair.engine.operator.console.ConsoleServer;
 import io.hotpair.engine.operator.console.GatewayMonitor;
 import io.hotpair.engine.process.CommandException;
@@ -16,9 +14,6 @@ import io.hotpair.gateway.SoupGateway;
 import io.hotpair.gateway.access.Hangup;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.concurrent.TimeUnit;
-import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.IdleStrategy;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,10 +29,6 @@ import picocli.CommandLine.Option;
           + " SIGINT."
     })
 public final class GatewayCommand extends Subcommand {
-  private static final int YIELDS = 100;
-  private static final long MIN_PARK_NS = TimeUnit.MICROSECONDS.toNanos(1);
-  private static final long MAX_PARK_NS = TimeUnit.MICROSECONDS.toNanos(100);
-
   @Mixin private SettingsOptions options;
 
   @Option(
@@ -49,8 +40,6 @@ public final class GatewayCommand extends Subcommand {
 
   @Option(names = "--end-with-stdin", hidden = true)
   private boolean isTied;
-
-  private volatile boolean isEnding;
 
   @Override
   protected boolean isServer() {
@@ -66,7 +55,7 @@ public final class GatewayCommand extends Subcommand {
     }
     Hangup.handle(() -> {});
     Lifetime lifetime = new Lifetime(isTied);
-    IdleStrategy idle = idleStrategy(settings);
+    PollingLoop loop = new PollingLoop(settings, lifetime);
     if (!OwnName.awaitListeners(
         settings,
         lifetime,
@@ -78,37 +67,16 @@ public final class GatewayCommand extends Subcommand {
     try (SoupGateway gateway = launch(settings);
         ConsoleServer monitor = GatewayMonitor.start(settings, gateway)) {
       Hangup.handle(gateway::reload);
-      Thread waiter = new Thread(() -> awaitEnd(lifetime), "gateway-lifetime");
-      waiter.setDaemon(true);
-      waiter.start();
       String status =
           monitor == null
               ? ""
               : ", status at http://" + Addresses.text(monitor.address()) + "/status";
       printLine("the gateway listens on " + Addresses.text(gateway.address()) + status);
-      boolean mayBlock = IdleMode.of(settings, Setting.IDLE) == IdleMode.WAIT;
-      while (!isEnding) {
-        int work = gateway.poll();
-        if (work == 0 && mayBlock && gateway.awaitWork()) {
-          idle.reset();
-        } else {
-          idle.idle(work);
-        }
-      }
+      loop.run(gateway::poll, gateway::awaitWork);
       return 0;
     } catch (IOException e) {
       throw new CommandException(e.getMessage(), e);
     }
-  }
-
-  /**
-   * By default, a thread that does not block yields for about a round trip, because no datagram
-   * ends a park.
-   */
-  private static IdleStrategy idleStrategy(Settings settings) {
-    return settings.getEnum(Setting.IDLE, IdlePolicy.class) == IdlePolicy.AUTO
-        ? new BackoffIdleStrategy(0, YIELDS, MIN_PARK_NS, MAX_PARK_NS)
-        : IdleMode.ofClient(settings).newStrategy();
   }
 
   private SoupGateway launch(Settings settings) {
@@ -124,15 +92,6 @@ public final class GatewayCommand extends Subcommand {
               + ". Set hotpair.gateway.listen to an address of this host and a free port",
           e);
     }
-  }
-
-  private void awaitEnd(Lifetime lifetime) {
-    try {
-      lifetime.await();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    isEnding = true;
   }
 
   private String newPassword(Settings settings) {

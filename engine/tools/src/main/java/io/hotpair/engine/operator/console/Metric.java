@@ -238,6 +238,36 @@ public enum Metric {
       "hotpair_watchdog_node_patience_seconds",
       "Current failure-detection timeout for the node.",
       List.of("cluster", "node")),
+  FEED_READY(
+      Type.GAUGE,
+      "hotpair_feed_ready",
+      "1 if the feed is being published, otherwise 0.",
+      List.of("cluster", "stream")),
+  FEED_MESSAGES(
+      Type.COUNTER,
+      "hotpair_feed_messages",
+      "Outputs that the feed has published.",
+      List.of("cluster", "stream")),
+  FEED_PACKETS(
+      Type.COUNTER,
+      "hotpair_feed_packets",
+      "Packets of the feed, including heartbeats.",
+      List.of("cluster", "stream")),
+  FEED_EMPTIED(
+      Type.COUNTER,
+      "hotpair_feed_emptied",
+      "Outputs that fit no datagram, and became empty messages.",
+      List.of("cluster", "stream")),
+  FEED_SKIPPED(
+      Type.COUNTER,
+      "hotpair_feed_skipped",
+      "Outputs that the running feed has not sent, usually because they had expired.",
+      List.of("cluster", "stream")),
+  FEED_REQUESTS(
+      Type.COUNTER,
+      "hotpair_feed_requests",
+      "Re-requests that were answered from `memory` or the `log`, `ignored` as invalid or foreign, or `dropped` as replaced, expired or over a limit.",
+      List.of("cluster", "stream", "result")),
   GATEWAY_READY(
       Type.GAUGE,
       "hotpair_gateway_ready",

@@ -1,9 +1,9 @@
-package io.hotpair.gateway;
+package io.hotpair.gateway.access;
 
 import java.util.concurrent.TimeUnit;
 
-/** Spaces one user's operations, across the user's connections. Used on the gateway's thread. */
-final class RateLimit {
+/** Spaces the operations of one user or host. Not thread-safe. */
+public final class RateLimit {
   private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
   /** How much unused time a user can save up. It also makes up for late duty cycles. */
@@ -13,20 +13,20 @@ final class RateLimit {
   private long nextNs;
 
   /** Creates a limit that allows everything, until {@link #perSecond} is called. */
-  RateLimit(long nowNs) {
+  public RateLimit(long nowNs) {
     nextNs = nowNs - BURST_NS;
   }
 
   /** Sets the number of operations per second. 0 means no limit. */
-  void perSecond(int operations) {
+  public void perSecond(int operations) {
     intervalNs = operations == 0 ? 0 : (SECOND_NS + operations - 1) / operations;
   }
 
-  boolean allows(long nowNs) {
+  public boolean allows(long nowNs) {
     return intervalNs == 0 || nowNs - nextNs >= 0;
   }
 
-  void onOperation(long nowNs) {
+  public void onOperation(long nowNs) {
     nextNs = (nowNs - nextNs > BURST_NS ? nowNs - BURST_NS : nextNs) + intervalNs;
   }
 }
