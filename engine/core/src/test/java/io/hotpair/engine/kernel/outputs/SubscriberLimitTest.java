@@ -211,7 +211,8 @@ class SubscriberLimitTest implements AnswerOutput, AnswerChannel, EmptySnapshots
       DirectBuffer buffer,
       int offset,
       int length) {
-    String reason = buffer.getStringWithoutLengthUtf8(offset, length);
+    String reason =
+        status == Status.OUTPUTS_UP_TO ? "" : buffer.getStringWithoutLengthUtf8(offset, length);
     if (status == Status.OUTPUT_PACK) {
       OutputPackReader pack = new OutputPackReader();
       pack.load(buffer, offset, length);
