@@ -242,7 +242,7 @@ public final class UsedInstanceCheck {
     } catch (Difference | UncheckedIOException e) {
       throw e;
     } catch (RuntimeException | AssertionError e) {
-      throw new Difference("throws " + e + StackTraces.placeOf(e) + " " + when, e);
+      throw new Difference("throws " + e + " " + when + StackTraces.placeOf(e), e);
     }
   }
 
