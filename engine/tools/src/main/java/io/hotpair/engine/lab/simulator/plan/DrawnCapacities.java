@@ -41,12 +41,7 @@ public final class DrawnCapacities {
     Map<Capacity, Long> values = new EnumMap<>(Capacity.class);
     for (Capacity capacity : Capacity.values()) {
       Range tiny = tinyRangeOf(capacity);
-      if (capacity == Capacity.STATED_ADDRESSES) {
-        // A draw of its own would change all later parameters of every seed.
-        if (values.containsKey(Capacity.NOTIFIED_CLIENTS)) {
-          values.put(capacity, tiny.greatest());
-        }
-      } else if (random.happens(tinyShare)) {
+      if (random.happens(tinyShare)) {
         values.put(capacity, tiny.draw(tiny.greatest(), random));
       } else if (random.happens(0.3)) {
         values.put(capacity, tiny.draw(capacity.production(), random));
