@@ -39,7 +39,7 @@ final class AnswerAddress {
   }
 
   /**
-   * Returns the address that replaces the one in {@code endpoint}, if that one has gone. A
+   * Returns the address that replaces the one in {@code endpoint}, if the host has lost it. A
    * replacement may be on a network that reaches no node, so it yields to any better choice.
    */
   Optional<String> successorOf(String endpoint) {

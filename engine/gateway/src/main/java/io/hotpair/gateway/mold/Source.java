@@ -11,8 +11,8 @@ import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A subscription to the feed's stream, which starts anew when the nodes have stopped it or have
- * fallen silent. Only a new subscription finds a restored cluster. Not thread-safe.
+ * A subscription to the feed's stream, which restarts when the nodes have stopped it or have fallen
+ * silent. Only a new subscription finds a restored cluster. Not thread-safe.
  */
 final class Source implements AutoCloseable {
   private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);

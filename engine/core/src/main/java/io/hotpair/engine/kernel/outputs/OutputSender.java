@@ -270,7 +270,7 @@ public final class OutputSender {
     }
     Subscriber known = byId.get(request.followerId());
     if (known != null && !known.latest.responseChannel().equals(request.responseChannel())) {
-      remove(subscribers.indexOf(known)); // its address has changed, and it keeps its place (N6)
+      remove(subscribers.indexOf(known)); // a new address needs no further room (N6)
       countServed();
       onNewSubscriber(request, known.refusal == null ? null : whyNoRoom(request), nowNs);
       return;
