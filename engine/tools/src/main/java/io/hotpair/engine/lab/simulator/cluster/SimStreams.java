@@ -292,6 +292,12 @@ public final class SimStreams implements NodeStreams {
     }
 
     private SendResult send(Frame original) {
+      // As in Aeron, the window is half a term. Without it, outputs could delay answers for any
+      // time.
+      long unread = sim.network().unreadBytes(node.nic(), client.endpoint(), StreamType.ANSWERS);
+      if (unread >= sim.parameters().sizes().streams().termLength() / 2) {
+        return SendResult.BACK_PRESSURED;
+      }
       Frame frame = sim.injector().leaving(node, original);
       if (frame != null) {
         sim.countBatch("answer batches", frame);

@@ -11,6 +11,7 @@ final class Channel {
   private final Deque<Envelope> envelopes = new ArrayDeque<>();
   private long nextArrivalNs = Long.MAX_VALUE;
   private long lastArrivalNs;
+  private long unreadBytes;
 
   private record Envelope(Frame frame, long arrivalNs) {}
 
@@ -26,6 +27,7 @@ final class Channel {
   void add(Frame frame, long arrivalNs) {
     lastArrivalNs = Math.max(lastArrivalNs, arrivalNs);
     envelopes.addLast(new Envelope(frame, lastArrivalNs));
+    unreadBytes += frame.length();
     nextArrivalNs = Math.min(nextArrivalNs, lastArrivalNs);
     inbox.wakeAt(nextArrivalNs);
   }
@@ -36,12 +38,16 @@ final class Channel {
   }
 
   /** Returns the next frame, which must exist. */
+  long unreadBytes() {
+    return unreadBytes;
+  }
+
   Frame peek() {
     return envelopes.getFirst().frame();
   }
 
   void remove() {
-    envelopes.pollFirst();
+    unreadBytes -= envelopes.removeFirst().frame().length();
     onRemoved();
   }
 
@@ -54,7 +60,7 @@ final class Channel {
   void loseTail(SimRandom random, long nowNs) {
     int lost = envelopes.isEmpty() ? 0 : random.below(envelopes.size() + 1);
     while (lost-- > 0 && envelopes.peekLast().arrivalNs() > nowNs) {
-      envelopes.pollLast();
+      unreadBytes -= envelopes.removeLast().frame().length();
     }
     onRemoved();
   }

@@ -93,6 +93,12 @@ public final class SimNetwork {
     }
   }
 
+  /** Returns how many bytes of a stream its receiver has not read yet. */
+  public long unreadBytes(SimInterface from, int to, StreamType type) {
+    Channel channel = from.channel(type, to);
+    return channel == null ? 0 : channel.unreadBytes();
+  }
+
   /**
    * Delivers frames late and in order, outside their stream, as if they had taken a slower route.
    */
