@@ -97,7 +97,7 @@ public final class SimFileAccess implements Disk {
   @Override
   public void createDirectories(Path directory) {
     points.pass();
-    files.getOrCreate(directory, () -> SimFiles.Entry.DIRECTORY);
+    files.createDirectory(directory);
   }
 
   @Override

@@ -59,15 +59,25 @@ public final class SimFiles {
     return entries.keySet().stream().filter(path -> directory.equals(path.getParent())).toList();
   }
 
+  /** Creates a directory, and fsyncs its parent. Does nothing if the directory exists. */
+  void createDirectory(Path directory) {
+    if (entries.putIfAbsent(directory, Entry.DIRECTORY) == null) {
+      fsyncParentOf(directory);
+    }
+  }
+
   /** Renames a file or a log, and fsyncs its directory. */
   void rename(Path from, Path to) {
     entries.put(to, entries.remove(from));
-    deleted
-        .keySet()
-        .removeIf(
-            path ->
-                path.getParent().equals(to.getParent())
-                    || path.getParent().equals(from.getParent()));
+    fsyncParentOf(from);
+    fsyncParentOf(to);
+  }
+
+  /** Makes the deletions in a directory final. The content of a deleted directory goes with it. */
+  private void fsyncParentOf(Path entry) {
+    List<Path> gone =
+        deleted.keySet().stream().filter(it -> it.getParent().equals(entry.getParent())).toList();
+    deleted.keySet().removeIf(path -> gone.stream().anyMatch(path::startsWith));
   }
 
   void delete(Path path) {
