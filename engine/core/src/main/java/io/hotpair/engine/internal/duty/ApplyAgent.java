@@ -5,6 +5,7 @@ import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.text.StackTraces;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.state.CorruptSnapshotException;
+import io.hotpair.engine.kernel.state.SnapshotException;
 import org.agrona.concurrent.Agent;
 
 /** The duty cycle that applies committed records to the service. */
@@ -70,7 +71,7 @@ public final class ApplyAgent implements Agent {
         "sequence",
         sequence,
         "why",
-        StackTraces.describe(e),
+        SnapshotException.textOf(e),
         "sender",
         sender,
         "trace",

@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.host;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.text.StackTraces;
+import io.hotpair.engine.kernel.state.SnapshotException;
 import java.util.Arrays;
 import java.util.List;
 
@@ -64,7 +65,7 @@ public final class IsolatedFaults {
   }
 
   private static String describe(Throwable error) {
-    String text = StackTraces.describe(error);
+    String text = SnapshotException.textOf(error);
     return text.substring(0, Math.min(text.length(), LONGEST_DESCRIPTION));
   }
 

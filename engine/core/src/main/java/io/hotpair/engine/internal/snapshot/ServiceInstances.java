@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.service.ReplicatedService;
 import java.lang.reflect.Proxy;
 import java.util.function.Function;
@@ -20,7 +21,10 @@ public final class ServiceInstances {
   private static void report(ReplicatedService service, Throwable failure) {
     try {
       System.err.println(
-          "hotpair: " + service.getClass().getName() + ".onInstanceDiscarded threw " + failure);
+          "hotpair: "
+              + service.getClass().getName()
+              + ".onInstanceDiscarded threw "
+              + SnapshotException.textOf(failure));
     } catch (OutOfMemoryError e) {
       // The instance may fill the heap. Only the caller can free it, by dropping the instance.
     }

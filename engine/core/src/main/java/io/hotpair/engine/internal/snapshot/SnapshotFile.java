@@ -162,7 +162,7 @@ public final class SnapshotFile implements StateSnapshot {
       throw new RejectedSnapshotException(
           path,
           "is intact, but the service rejects it: "
-              + e.getMessage()
+              + SnapshotException.textOf(e)
               + ". Run the build that wrote it, or delete it if the journal still has all records",
           e);
     }

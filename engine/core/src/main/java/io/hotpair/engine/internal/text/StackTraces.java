@@ -43,15 +43,10 @@ public final class StackTraces {
   public static List<String> of(Throwable error) {
     List<String> lines = new ArrayList<>();
     for (Throwable each : chain(error).toList()) {
-      lines.add((lines.isEmpty() ? "" : "Caused by: ") + describe(each));
+      lines.add((lines.isEmpty() ? "" : "Caused by: ") + SnapshotException.textOf(each));
       addFrames(each.getStackTrace(), lines);
     }
     return lines.stream().map(StackTraces::oneLine).toList();
-  }
-
-  /** Like {@code toString}, which can throw in a user's exception that builds its message late. */
-  public static String describe(Throwable error) {
-    return SnapshotException.textOf(error);
   }
 
   /** Returns text to append to a message. The tabs tell a reader of the output where that ends. */
