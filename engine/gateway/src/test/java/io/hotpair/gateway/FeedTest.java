@@ -111,8 +111,6 @@ class FeedTest extends GatewayFixture {
   @Tag("optimized")
   void shouldAllocateNothingForEachMessage() throws IOException {
     startCounting(Map.of(), 0);
-    // The JDK allocates an address whenever a socket receives from another sender than before.
-    pair.kill(1 - pair.primary());
     try (RunningFeed feed = new RunningFeed(pair.settings())) {
       long[] last = {0};
       Await.THREADS.state(

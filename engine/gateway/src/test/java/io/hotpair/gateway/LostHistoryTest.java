@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** No client may continue silently in a history other than the one that it has seen (O6). */
 class LostHistoryTest extends GatewayFixture {
+  private Settings common;
   private String traderToken;
   private String tokenInBackup;
   private String tokenAfterBackup;
@@ -32,6 +33,7 @@ class LostHistoryTest extends GatewayFixture {
   @BeforeEach
   void countToFiveWithABackupAtThree() throws IOException {
     start(Map.of());
+    common = pair.settings();
     NassauClient trader = gateway.open("alice", 1);
     NassauClient subscriber = gateway.open("md", 1);
     count(trader, 1, 3);
@@ -52,7 +54,16 @@ class LostHistoryTest extends GatewayFixture {
 
   private Settings node(String cluster, int id) {
     Path own = directory.resolve(cluster).resolve("node-" + id);
-    return pair.settings().with(Setting.NODE_ID, id).with(Setting.DIR, own);
+    return common.with(Setting.NODE_ID, id).with(Setting.DIR, own);
+  }
+
+  /** Stops the cluster, restores the backup, and returns the restored watchdog's settings. */
+  private Settings restore() throws IOException {
+    Settings watchdog = pair.settings().with(Setting.DIR, directory.resolve("restored/watchdog"));
+    pair.close();
+    RestoreContext from = new RestoreContext().from(directory.resolve("backup"));
+    Restore.run(from.node(node("restored", 0)).node(node("restored", 1)).watchdog(watchdog));
+    return watchdog;
   }
 
   private static Replica launch(Settings node) {
@@ -62,16 +73,10 @@ class LostHistoryTest extends GatewayFixture {
   @Test
   @SuppressWarnings("try") // the processes only need to run
   void shouldStopOnlyTheClientsBeyondARestorePoint() throws IOException {
-    Settings watchdog = pair.settings().with(Setting.DIR, directory.resolve("restored/watchdog"));
-    Settings nodeA = node("restored", 0);
-    Settings nodeB = node("restored", 1);
-    pair.close();
-    RestoreContext restore = new RestoreContext().from(directory.resolve("backup"));
-    Restore.run(restore.node(nodeA).node(nodeB).watchdog(watchdog));
-
+    Settings watchdog = restore();
     try (Watchdog arbiter = Watchdog.launch(watchdog);
-        Replica one = launch(nodeA);
-        Replica other = launch(nodeB)) {
+        Replica one = launch(node("restored", 0));
+        Replica other = launch(node("restored", 1))) {
       Await.await(
           "a primary", () -> one.role() == ReplicaRole.HOT || other.role() == ReplicaRole.HOT);
       NassauClient trader = gateway.logIn("alice", traderToken, 6);
@@ -159,22 +164,12 @@ class LostHistoryTest extends GatewayFixture {
   @Test
   @SuppressWarnings("try") // the processes only need to run
   void shouldStartANewSessionOfTheFeedAfterARestore() throws IOException {
-    Settings watchdog = pair.settings().with(Setting.DIR, directory.resolve("restored/watchdog"));
-    Settings nodeA = node("restored", 0);
-    Settings nodeB = node("restored", 1);
     try (RunningFeed feed = new RunningFeed(pair.settings())) {
       String before = feed.await(packet -> true).session();
-      pair.close();
-      Restore.run(
-          new RestoreContext()
-              .from(directory.resolve("backup"))
-              .node(nodeA)
-              .node(nodeB)
-              .watchdog(watchdog));
-
+      Settings watchdog = restore();
       try (Watchdog arbiter = Watchdog.launch(watchdog);
-          Replica one = launch(nodeA);
-          Replica other = launch(nodeB)) {
+          Replica one = launch(node("restored", 0));
+          Replica other = launch(node("restored", 1))) {
         assertEquals(4, feed.await(packet -> !packet.session().equals(before)).number());
       }
     }

@@ -48,9 +48,8 @@ final class Source implements AutoCloseable {
           @Override
           public void onStopped(String reason) {
             problem =
-                reason.startsWith("history differs")
-                    ? "The cluster has lost outputs that were published. A new session will begin."
-                    : "The nodes have stopped the subscription: " + reason;
+                "The nodes have stopped the subscription, so the feed starts another by itself. Their reason: "
+                    + reason;
           }
         };
   }
