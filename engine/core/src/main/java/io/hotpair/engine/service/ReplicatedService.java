@@ -193,10 +193,10 @@ public interface ReplicatedService {
 
   /**
    * Called when acknowledged operations may have been lost: after a forced promotion, an accepted
-   * directory, a restore, or a cold start that may lack committed records, as after a reboot of the
-   * last primary's host. The call comes before any later operation, timer or session event, at the
-   * same sequence number on every node and in every replay. Failovers, switchovers and restarts
-   * that provably lost nothing do not cause it.
+   * replay, an accepted directory, a restore, or a cold start that may lack committed records, as
+   * after a reboot of the last primary's host. The call comes before any later operation, timer or
+   * session event, at the same sequence number on every node and in every replay. Failovers,
+   * switchovers and restarts that provably lost nothing do not cause it.
    *
    * <p>Clients may have seen answers and outputs that this state knows nothing of. Do here what
    * keeps them from being repeated, such as starting a new range of identifiers. This method may

@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.client.AsyncClient;
+import io.hotpair.engine.client.FollowerContext;
+import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.NoticeCode;
@@ -255,6 +257,41 @@ class ChangedServiceTest {
     pair.stop(primary);
     await("a failover", () -> pair.primary() == standby || pair.failure(standby) != null);
     assertEquals(900, add());
+  }
+
+  @Test
+  void shouldPublishAcceptedResultsUnderANewLossEpoch() throws IOException {
+    startCluster(1, UnaryOperator.identity());
+    long first = lossEpochOfFirstOutput(100);
+    restart(0, EARLIER);
+    assertEquals(first, lossEpochOfFirstOutput(100));
+
+    restart(0, CHANGED);
+    awaitMismatch(0);
+    MismatchFile mismatch = new MismatchFile(LocalDisk.INSTANCE, pair.journal(0));
+    mismatch.accept(mismatch.read().orElseThrow(), "a test");
+    pair.start(0);
+    long second = lossEpochOfFirstOutput(200);
+    assertTrue(second > first);
+
+    restart(0, CHANGED);
+    assertEquals(second, lossEpochOfFirstOutput(200));
+  }
+
+  private long lossEpochOfFirstOutput(long expected) {
+    add();
+    List<Long> sums = new ArrayList<>();
+    FollowerContext context =
+        new FollowerContext()
+            .settings(pair.settings(0))
+            .streamName("sums")
+            .after(0, 0)
+            .listener(output -> sums.add(output.buffer().getLong(output.offset())));
+    try (StreamFollower follower = StreamFollower.follow(context)) {
+      await("an output", follower::poll, () -> !sums.isEmpty());
+      assertEquals(expected, sums.get(0));
+      return follower.lossEpoch();
+    }
   }
 
   @Test

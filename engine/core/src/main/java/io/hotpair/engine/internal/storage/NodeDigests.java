@@ -44,7 +44,12 @@ public final class NodeDigests {
    * @param onAccepted runs if an operator has accepted other results, and again after a crash.
    */
   void start(Node node, Runnable onAccepted) {
-    mismatches.onLaunch(file, onAccepted);
+    mismatches.onLaunch(
+        file,
+        sequence -> {
+          onAccepted.run();
+          node.lossEpoch().onResultsReplaced(sequence, journal.epochs().lastEpoch());
+        });
     List<StoredDigest> stored = List.of();
     try {
       stored = file.entries();
@@ -59,7 +64,7 @@ public final class NodeDigests {
     if (node.isReplayUnconfirmed()) {
       return;
     }
-    mismatches.onConfirmed();
+    forgetMismatch(node);
     store(node);
     long applied = node.applied();
     long nowNs = port.clock().nanoTime();
@@ -81,13 +86,20 @@ public final class NodeDigests {
     // Java closes a file channel that an interrupted thread uses.
     boolean isInterrupted = Thread.interrupted();
     try {
-      mismatches.onConfirmed();
+      forgetMismatch(node);
       node.sampleLastDigest();
       store(node);
     } finally {
       if (isInterrupted) {
         Thread.currentThread().interrupt();
       }
+    }
+  }
+
+  /** An acceptance stays on the disk until the history has it, so that no restart hides it. */
+  private void forgetMismatch(Node node) {
+    if (!node.lossEpoch().isReplacementUnreported()) {
+      mismatches.onConfirmed();
     }
   }
 

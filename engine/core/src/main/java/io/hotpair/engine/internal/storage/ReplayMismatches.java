@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -113,14 +114,19 @@ final class ReplayMismatches {
     }
   }
 
-  /** Carries out an operator's acceptance, and recalls a repair. The directory must be locked. */
-  void onLaunch(DigestFile digests, Runnable onAccepted) {
+  /**
+   * Carries out an operator's acceptance, and recalls a repair. The directory must be locked.
+   *
+   * @param onAccepted gets the record at which the replay has differed. Each launch calls it again
+   *     until {@link #onConfirmed}.
+   */
+  void onLaunch(DigestFile digests, LongConsumer onAccepted) {
     log.notices().clear(STOP_NOTICE); // an earlier launch may have used the same log
     log.notices().clear(REPAIR_NOTICE);
     try {
       Mismatch mismatch = ofThisBuild().orElse(null);
       if (mismatch != null && mismatch.acceptedWhy() != null) {
-        onAccepted.run();
+        onAccepted.accept(mismatch.sequence());
         digests.removeFrom(mismatch.sequence());
         log.event(
             "replayAccepted",
@@ -130,7 +136,6 @@ final class ReplayMismatches {
             mismatch.id(),
             "why",
             mismatch.acceptedWhy());
-        file.delete();
       }
       if (port.disk().exists(repaired) && repairedBuilds().contains(port.build())) {
         raiseRepaired();

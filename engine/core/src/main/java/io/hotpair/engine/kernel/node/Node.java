@@ -157,7 +157,7 @@ public final class Node implements AutoCloseable {
             capacities.get(Capacity.TIMERS_IN_FLIGHT));
     links = new LinkFeeds(ring, protocol, ports, this::applied, timers::inFlight);
     DigestComparison comparison =
-        new DigestComparison(applyStage.digests(), protocol, ports.events());
+        new DigestComparison(applyStage.digests(), protocol, state.lossEpoch(), ports.events());
 
     role = new RolePublisher(protocol, sharedRole, ingress, pipeline, applyStage, ports);
     views =
@@ -169,7 +169,7 @@ public final class Node implements AutoCloseable {
             settings.durability(),
             new SwitchoverDelay(nodeSettings.protocol().timeouts()),
             register,
-            state.outputStreams() == null ? new LossEpoch() : state.outputStreams().lossEpoch(),
+            state.lossEpoch(),
             ports);
     admitter = new Admitter(protocol, pipeline, ports.network());
     joinProgress = new JoinProgress(protocol, pipeline, applyStage, ports.snapshots());
@@ -292,6 +292,11 @@ public final class Node implements AutoCloseable {
    */
   public boolean isReplayUnconfirmed() {
     return pipeline.isReplayUnconfirmed();
+  }
+
+  /** Thread-safe. */
+  public LossEpoch lossEpoch() {
+    return applyStage.state().lossEpoch();
   }
 
   /** Returns the source of the digests that this node stores. */

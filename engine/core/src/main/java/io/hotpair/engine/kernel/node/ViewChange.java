@@ -243,7 +243,7 @@ final class ViewChange {
    * journal that has reached the loss epoch has also reported it, in the record that reached it.
    */
   private long lossBetween(long previousEpoch, long epoch) {
-    long lossEpoch = lossUpTo(epoch);
+    long lossEpoch = ofOutputs.isReplacementUnreported() ? epoch : lossUpTo(epoch);
     if (lossEpoch <= previousEpoch) {
       return LossField.NONE;
     }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.state;
 
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The epoch of a history's last loss, under which no output number recurs (O11). It is part of the
@@ -14,6 +15,10 @@ public final class LossEpoch {
   private volatile long checkedUpTo;
 
   private volatile long announced;
+  private volatile @Nullable Replaced replaced;
+
+  /** This node has replaced results up to a record, in a journal that ended in the given epoch. */
+  private record Replaced(long sequence, long lastEpoch) {}
 
   /** Notes the loss epoch of a view, before that view can commit a record. Thread-safe. */
   public void announce(long lossEpoch) {
@@ -27,7 +32,32 @@ public final class LossEpoch {
   public long stated() {
     long checked = checkedUpTo;
     long value = applied;
-    return announced > Math.max(checked, value) ? 0 : value;
+    return announced > Math.max(checked, value) || isReplacementUnreported() ? 0 : value;
+  }
+
+  /**
+   * Notes that an operator has accepted other results (S9), which must not appear under any earlier
+   * loss epoch. Call this before the node's threads start.
+   *
+   * @param sequence the record at which the replay has differed.
+   * @param lastEpoch the epoch of the journal's last record.
+   */
+  public void onResultsReplaced(long sequence, long lastEpoch) {
+    replaced = new Replaced(sequence, lastEpoch);
+  }
+
+  /** Notes that the primary has this node's results up to a record, so they are not new. */
+  public void onPrimaryAgrees(long sequence) {
+    Replaced own = replaced;
+    if (own != null && sequence >= own.sequence()) {
+      replaced = null;
+    }
+  }
+
+  /** Returns whether this node must report a loss if it becomes the primary. Thread-safe. */
+  public boolean isReplacementUnreported() {
+    Replaced own = replaced;
+    return own != null && applied <= own.lastEpoch();
   }
 
   /** Handles an EPOCH_START or RULES record, under rules that report losses. */

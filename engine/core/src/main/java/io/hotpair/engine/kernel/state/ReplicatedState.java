@@ -379,6 +379,10 @@ public final class ReplicatedState implements ServiceContext {
     }
   }
 
+  public LossEpoch lossEpoch() {
+    return lossEpoch;
+  }
+
   private void reportLoss(long epoch, long reported, Operation record) {
     if (RulesFeature.LOSSES_ARE_REPORTED.isIn(rules)) {
       lossEpoch.onRecord(epoch, reported);

@@ -2,7 +2,6 @@ package io.hotpair.engine.internal.storage;
 
 import static io.hotpair.testing.TextAssertions.assertContains;
 import static io.hotpair.testing.TextAssertions.assertFails;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -83,12 +82,18 @@ class ReplayMismatchesTest {
 
     host.isPeerServing = true;
     host.launch("changed", 2);
-    assertEquals(Optional.empty(), file.read());
     assertEquals(Set.of(snapshot), DigestFile.read(host.directory).keySet());
     assertEquals(snapshot, BaselineFile.read(host.files.snapshots().store).sequence());
     assertEquals(List.of(), host.noticeCodes());
     assertTrue(host.events.containsAll(List.of("replayMismatch", "replayAccepted")));
-    assertDoesNotThrow(host::lead);
+
+    host.files.digests().storeLast(host.node);
+    host.launch("changed", 2);
+    assertEquals(0, host.node.lossEpoch().stated(), "a restart does not hide the new results");
+    host.lead();
+    assertEquals(host.files.journal().epochs().lastEpoch(), host.node.lossEpoch().stated());
+    host.files.digests().onDuty(host.node);
+    assertEquals(Optional.empty(), file.read());
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.node.pipeline;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
+import io.hotpair.engine.kernel.state.LossEpoch;
 
 /**
  * Compares this node's digests with those of its peers at the same sequence. Used on the sequencing
@@ -15,8 +16,8 @@ import io.hotpair.engine.kernel.node.ports.NodeEvents;
  */
 public final class DigestComparison {
   private final DigestLog digests;
-
   private final ReplicaProtocol protocol;
+  private final LossEpoch lossEpoch;
   private final NodeEvents events;
   private long agreedAt;
   private long divergedAt;
@@ -25,9 +26,10 @@ public final class DigestComparison {
   private long aheadDigest;
   private long aheadViewVersion;
 
-  public DigestComparison(DigestLog digests, ReplicaProtocol protocol, NodeEvents events) {
+  public DigestComparison(
+      DigestLog digests, ReplicaProtocol protocol, LossEpoch lossEpoch, NodeEvents events) {
     this.digests = digests;
-
+    this.lossEpoch = lossEpoch;
     this.protocol = protocol;
     this.events = events;
   }
@@ -74,6 +76,10 @@ public final class DigestComparison {
     }
     if (own == digest) {
       agreedAt = Math.max(agreedAt, sequence);
+      // A joining node may still lack the record in which the primary reports accepted results.
+      if (fromId == protocol.view().primaryId() && protocol.role() != NodeRole.CATCHING_UP) {
+        lossEpoch.onPrimaryAgrees(sequence);
+      }
       return 0;
     }
     if (sequence != divergedAt) {

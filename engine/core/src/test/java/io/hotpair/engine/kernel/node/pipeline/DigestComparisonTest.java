@@ -1,10 +1,13 @@
 package io.hotpair.engine.kernel.node.pipeline;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
+import io.hotpair.engine.kernel.state.LossEpoch;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.record.EpochTable;
@@ -24,6 +27,7 @@ class DigestComparisonTest {
   private final List<List<Object>> divergences = new ArrayList<>();
   private final DigestLog own = new DigestLog(INTERVAL);
   private final EpochTable epochs = new EpochTable();
+  private final LossEpoch lossEpoch = new LossEpoch();
   private ReplicaProtocol protocol;
   private DigestComparison comparison;
 
@@ -32,7 +36,7 @@ class DigestComparisonTest {
 
     protocol = new ReplicaProtocol(1, epochs, ProtocolSettings.DEFAULT);
     protocol.onRegistered(1);
-    comparison = new DigestComparison(own, protocol, recording());
+    comparison = new DigestComparison(own, protocol, lossEpoch, recording());
     installView(1, OTHER);
   }
 
@@ -45,6 +49,20 @@ class DigestComparisonTest {
     own.put(4, 40);
     assertEquals(0, comparison.onDigest(0, epochs.lastEpoch() + 1, 4, 41));
     assertEquals(List.of(), divergences);
+  }
+
+  @Test
+  void shouldTakeAcceptedResultsForOldOnlyOnceThePrimaryHasThemToo() {
+    lossEpoch.onResultsReplaced(8, 1);
+    own.put(4, 40);
+    own.put(8, 80);
+    onDigest(4, 40);
+    onDigest(8, 81);
+    comparison.onDigest(2, epochs.lastEpoch(), 8, 80);
+    assertTrue(lossEpoch.isReplacementUnreported());
+
+    onDigest(8, 80);
+    assertFalse(lossEpoch.isReplacementUnreported());
   }
 
   @Test
