@@ -14,6 +14,7 @@
   <modules>
     <module>transport</module>
     <module>journal</module>
+    <module>engine/kernel</module>
     <module>engine/core</module>
     <module>engine/shaded</module>
     <module>engine/kit</module>
@@ -97,6 +98,11 @@
       <dependency>
         <groupId>io.hotpair</groupId>
         <artifactId>hotpair-journal</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hotpair</groupId>
+        <artifactId>hotpair-kernel</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

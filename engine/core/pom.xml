@@ -27,12 +27,8 @@
       <artifactId>hotpair-journal</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.lmax</groupId>
-      <artifactId>disruptor</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
+      <groupId>io.hotpair</groupId>
+      <artifactId>hotpair-kernel</artifactId>
     </dependency>
     <dependency>
       <groupId>net.java.dev.jna</groupId>
@@ -112,6 +108,13 @@
         <dependency>
           <groupId>io.hotpair</groupId>
           <artifactId>hotpair-transport</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.hotpair</groupId>
+          <artifactId>hotpair-kernel</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

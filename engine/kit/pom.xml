@@ -53,6 +53,13 @@
         </dependency>
         <dependency>
           <groupId>io.hotpair</groupId>
+          <artifactId>hotpair-kernel</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.hotpair</groupId>
           <artifactId>hotpair-core</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>

@@ -85,7 +85,7 @@
         <include>engine/samples/README.md</include>
         <include>transport/src/main/sbe/*.xml</include>
         <include>journal/src/main/sbe/*.xml</include>
-        <include>engine/core/src/main/sbe/*.xml</include>
+        <include>engine/kernel/src/main/sbe/*.xml</include>
         <include>engine/core/src/**/BalanceService.java</include>
         <include>engine/core/src/**/GatewaySwitch.java</include>
         <include>engine/core/src/**/JournalReplay.java</include>

@@ -27,6 +27,7 @@ class HotpairScriptTest {
       List.of(
           "transport",
           "journal",
+          "engine/kernel",
           "engine/core",
           "engine/samples",
           "engine/gateway",

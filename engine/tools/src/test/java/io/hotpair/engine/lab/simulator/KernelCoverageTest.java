@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KernelCoverageTest {
   private static final int SEEDS = Integer.getInteger("coverage.seeds", 8);
   private static final String KERNEL = "io/hotpair/engine/kernel";
-  private static final Path CORE = TestFiles.HOME.resolve("engine/core");
+  private static final Path MODULE = TestFiles.HOME.resolve("engine/kernel");
   private static final Path REPORT =
       TestFiles.HOME.resolve("engine/tools/target/kernel-coverage.txt");
 
@@ -63,7 +63,7 @@ class KernelCoverageTest {
             xml)
         .expect(0);
 
-    BranchCoverage coverage = new BranchCoverage(xml, KERNEL, CORE.resolve("src/main/java"));
+    BranchCoverage coverage = new BranchCoverage(xml, KERNEL, MODULE.resolve("src/main/java"));
     Files.writeString(REPORT, coverage.report());
 
     assertTrue(coverage.percent() >= 75, "the simulator reaches too little: see " + REPORT);

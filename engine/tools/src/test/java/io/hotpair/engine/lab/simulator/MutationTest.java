@@ -20,9 +20,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Lets PIT plant faults in the core, the journal and the transport, and reports which of them the
- * simulator and the unit tests miss. {@code -Dmutate} selects the {@linkplain MutationArea#parse
- * classes}. Without it, the test mutates one small class, to show that the command works.
+ * Lets PIT plant faults in the kernel, the core, the journal and the transport, and reports which
+ * of them the simulator and the unit tests miss. {@code -Dmutate} selects the {@linkplain
+ * MutationArea#parse classes}. Without it, the test mutates one small class, to show that the
+ * command works.
  */
 @Tag("slow")
 class MutationTest {
@@ -33,6 +34,7 @@ class MutationTest {
   private static final Path ENGINE = TestFiles.HOME.resolve("engine").toAbsolutePath();
   private static final List<Path> MODULES =
       List.of(
+          ENGINE.resolve("kernel"),
           ENGINE.resolve("core"),
           ENGINE.resolveSibling("journal"),
           ENGINE.resolveSibling("transport"));

@@ -3,8 +3,8 @@ package io.hotpair.engine.kernel.node.pipeline;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
-import io.hotpair.engine.internal.warmup.QuietEvents;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.node.LogRig;
 import io.hotpair.engine.kernel.node.LonePrimary;
@@ -109,7 +109,7 @@ class RulesVersionTrackerTest {
             32,
             rig.protocol,
             new SlotPublisher(ring),
-            new QuietEvents());
+            (agreed, sequence, own, peerId, other) -> fail("the nodes differ"));
 
     tracker.onTick();
     tracker.onTick();

@@ -3,8 +3,8 @@ package io.hotpair.engine.kernel.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
-import io.hotpair.engine.internal.warmup.QuietEvents;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.membership.Durability;
@@ -251,7 +251,7 @@ class ParallelFsyncTest {
                   watchedJournal(),
                   SnapshotTransfers.NONE,
                   Silent.except(PeerOutput.class, this::send),
-                  new QuietEvents(),
+                  (agreed, sequence, own, peerId, other) -> fail("the nodes differ"),
                   new NodeClocks(() -> nowNs, () -> nowNs)),
               NodeSetup.SCRATCH);
       node.onRegistered(1);

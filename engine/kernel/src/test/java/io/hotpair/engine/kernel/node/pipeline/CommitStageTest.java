@@ -1,8 +1,8 @@
 package io.hotpair.engine.kernel.node.pipeline;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.fail;
 
-import io.hotpair.engine.internal.warmup.QuietEvents;
 import io.hotpair.engine.kernel.node.LogRig;
 import io.hotpair.engine.kernel.node.LonePrimary;
 import io.hotpair.engine.kernel.node.ScriptedService;
@@ -58,7 +58,13 @@ class CommitStageTest {
     SequencedState sequenced =
         new SequencedState(ring.clientSequences(), ring.linkPositions(), null, null);
     Journal journal = Silent.except(Journal.class, (method, any) -> 3L);
-    NodePorts ports = new NodePorts(journal, null, null, new QuietEvents(), null);
+    NodePorts ports =
+        new NodePorts(
+            journal,
+            null,
+            null,
+            (agreed, sequence, own, peerId, other) -> fail("the nodes differ"),
+            null);
 
     assertEquals(1, new CommitStage(ring, protocol, sequenced, ports).cut(2));
 
