@@ -20,6 +20,8 @@
     <module>engine/kit</module>
     <module>engine/samples</module>
     <module>engine/gateway</module>
+    <module>engine/operator</module>
+    <module>engine/lab</module>
     <module>engine/tools</module>
     <module>engine/fix</module>
     <module>engine/dist</module>
@@ -123,6 +125,16 @@
       <dependency>
         <groupId>io.hotpair</groupId>
         <artifactId>hotpair-gateway</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hotpair</groupId>
+        <artifactId>hotpair-operator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hotpair</groupId>
+        <artifactId>hotpair-lab</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -14,7 +14,7 @@ stamp=hotpair-built
 # Succeeds if no source file is newer than the build in directory $1.
 is_newest() {
   [ -f "$1/$stamp" ] &&
-    [ -z "$(find "$home/pom.xml" "$home/.mvn" "$home"/{transport,journal,engine/{kernel,core,samples,gateway,tools},"$module"}/{pom.xml,src/main} \
+    [ -z "$(find "$home/pom.xml" "$home/.mvn" "$home"/{transport,journal,engine/{kernel,core,samples,gateway,operator,lab,tools},"$module"}/{pom.xml,src/main} \
       -newer "$1/$stamp" -print -quit)" ]
 }
 

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>hotpair-tools</artifactId>
   <name>Hotpair tools</name>
-  <description>The commands: nodes, drills, the simulator, journal tools.</description>
+  <description>The hotpair command, with all its subcommands.</description>
 
   <properties>
     <module.name>io.hotpair.tools</module.name>
@@ -23,23 +23,11 @@
   <dependencies>
     <dependency>
       <groupId>io.hotpair</groupId>
-      <artifactId>hotpair-samples</artifactId>
+      <artifactId>hotpair-operator</artifactId>
     </dependency>
     <dependency>
       <groupId>io.hotpair</groupId>
-      <artifactId>hotpair-gateway</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+      <artifactId>hotpair-lab</artifactId>
     </dependency>
     <dependency>
       <groupId>io.hotpair</groupId>
@@ -68,44 +56,11 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <!-- A resource is copied only if it has changed. Unpacking among the classes would rebuild the jar every time. -->
-      <resource>
-        <directory>${project.build.directory}/echarts</directory>
-        <targetPath>META-INF/echarts</targetPath>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <!-- Pages embed one script of ECharts, so that they work offline. The rest of its jar is not shipped. -->
-          <execution>
-            <id>echarts</id>
-            <phase>generate-resources</phase>
-            <goals>
-              <goal>unpack</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/echarts</outputDirectory>
-              <overWriteReleases>true</overWriteReleases>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.mvnpm</groupId>
-                  <artifactId>echarts</artifactId>
-                  <version>${echarts.version}</version>
-                  <includes>**/dist/echarts.common.min.js,**/LICENSE*,**/NOTICE</includes>
-                  <fileMappers>
-                    <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
-                  </fileMappers>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
           <!-- PIT contains another version of ASM than Chronicle needs, so it stays off the class path. -->
           <execution>
             <id>pitest</id>

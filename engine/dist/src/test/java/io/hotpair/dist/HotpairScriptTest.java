@@ -31,6 +31,8 @@ class HotpairScriptTest {
           "engine/core",
           "engine/samples",
           "engine/gateway",
+          "engine/operator",
+          "engine/lab",
           "engine/tools");
   private static final Instant LONG_AGO = Instant.parse("2026-01-01T00:00:00Z");
 
