@@ -19,7 +19,7 @@ data:
     # If all three volumes are missing, this creates an EMPTY cluster.
     hotpair.register.bootstrap = true
     hotpair.status.listen = 0.0.0.0:8421
-    # For cores that other pods use too. See docs/tuning.md for dedicated cores.
+    # For cores that other pods use too. See docs/operate/tuning.md for dedicated cores.
     hotpair.idle = wait
     hotpair.watchdog.idle = wait
     hotpair.patience.floor.us = 200000

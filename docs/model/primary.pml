@@ -1,6 +1,6 @@
 /*
  * Who may be primary: two nodes, two watchdogs and an operator. This is a model of the rules in
- * ../protocol.md, not the code. That page gives the bounds and what is left out.
+ * ../internals/protocol.md, not the code. That page gives the bounds and what is left out.
  *
  * One process takes any enabled step, so every interleaving is checked. A message is a step in
  * which the receiver reads the sender's state. A lost message is a step that is not taken.

@@ -62,7 +62,7 @@
       <validValue name="QUERY_ANSWERED" description="The response to a query. clientSequence is the query's number, and sequence identifies the state that was read.">13</validValue>
       <validValue name="QUERY_REFUSED" description="The query is refused. The payload is the reason in UTF-8. With clientSequence 0, which earlier builds ignore, a node of a cluster with sites announces its timeline instead: the payload is a timelineIds, and sequence is the last record before that timeline.">14</validValue>
       <validValue name="SESSION_NAME" sinceVersion="5" description="The response to SessionName, or to a fenced session. The payload is a NameReply (record.xml). clientSequence is the name's first generation, or 0 if that is unknown.">15</validValue>
-      <validValue name="OUTPUT_PACK" sinceVersion="5" description="Consecutive outputs for a subscriber. The payload is an output pack (docs/formats.md).">16</validValue>
+      <validValue name="OUTPUT_PACK" sinceVersion="5" description="Consecutive outputs for a subscriber. The payload is an output pack (docs/internals/formats.md).">16</validValue>
       <validValue name="CHECKSUMS" sinceVersion="7" description="The response to an Offer with the number -1. The payload is the CRC-32 (uint32) of each of the name's latest operations, from clientSequence on.">17</validValue>
       <validValue name="QUERY_POSITION" sinceVersion="8" description="Like QUERY_ANSWERED, for a PositionQuery. The response is followed by the number and the epoch (int64 each) of the last output that the state had published.">18</validValue>
     </enum>

@@ -48,9 +48,8 @@
       <outputDirectory>docs</outputDirectory>
       <includes>
         <include>*.md</include>
-        <include>*.svg</include>
-        <include>paged/*.md</include>
-        <include>positions/README.md</include>
+        <include>*/*.md</include>
+        <include>*/*.svg</include>
         <include>gateway/*.py</include>
         <include>gateway/haproxy.cfg</include>
         <include>kubernetes/*.yaml</include>

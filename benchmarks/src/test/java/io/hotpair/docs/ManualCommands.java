@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -40,24 +42,33 @@ final class ManualCommands {
     List<Path> pages =
         new ArrayList<>(List.of(home.resolve("README.md"), home.resolve("CONTRIBUTING.md")));
     for (String directory :
-        List.of(
-            "transport",
-            "journal",
-            "engine",
-            "engine/samples",
-            "benchmarks",
-            "docs",
-            "docs/paged",
-            "docs/positions")) {
+        List.of("transport", "journal", "engine", "engine/samples", "benchmarks")) {
       try (Stream<Path> files = Files.list(home.resolve(directory))) {
         files.filter(file -> file.toString().endsWith(".md")).sorted().forEach(pages::add);
       }
     }
+    pages.addAll(manual(home.resolve("docs")));
     List<ManualCommand> all = new ArrayList<>();
     for (Path page : pages) {
       all.addAll(of(home.relativize(page).toString(), Files.readAllLines(page)));
     }
     return all;
+  }
+
+  /**
+   * Returns every page of the manual by file name, with the runbooks and the example last. The
+   * pages share one workspace, so their order must not depend on how they are grouped.
+   */
+  private static List<Path> manual(Path docs) throws IOException {
+    Set<Path> last = Set.of(docs.resolve("paged"), docs.resolve("positions"));
+    try (Stream<Path> files = Files.walk(docs)) {
+      return files
+          .filter(file -> file.toString().endsWith(".md"))
+          .sorted(
+              Comparator.comparing((Path file) -> last.contains(file.getParent()))
+                  .thenComparing(Path::getFileName))
+          .toList();
+    }
   }
 
   /** Returns the commands of one page. */

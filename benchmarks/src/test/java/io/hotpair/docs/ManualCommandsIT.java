@@ -43,7 +43,8 @@ class ManualCommandsIT {
           "./hotpair node --config node.properties");
 
   /** These pages need a running pair. Their commands run last, and share one pair. */
-  private static final Pattern WITH_PAIR = Pattern.compile("docs/(monitoring\\.md|paged/.*)");
+  private static final Pattern WITH_PAIR =
+      Pattern.compile("docs/(operate/monitoring\\.md|paged/.*)");
 
   /**
    * The commands to run after a given command, such as starting the second node and sending orders.

@@ -88,9 +88,9 @@ final class ManualWorkspace implements AutoCloseable {
     assertTrue(directory.resolve(name).toFile().setExecutable(true));
   }
 
-  /** Returns the settings file from docs/system.md, with all hosts replaced by loopback. */
+  /** Returns the settings file from docs/develop/system.md, with all hosts replaced by loopback. */
   private String system() throws IOException {
-    String page = Files.readString(home.resolve("docs/system.md"));
+    String page = Files.readString(home.resolve("docs/develop/system.md"));
     String file = page.split("```properties\n")[1].split("```")[0];
     assertTrue(file.contains("system.components"), file);
     return file.replaceAll("10\\.0\\.0\\.[0-9]+(/24)?", "127.0.0.1") + "hotpair.dir = system\n";

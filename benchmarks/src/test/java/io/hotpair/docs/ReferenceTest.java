@@ -31,7 +31,9 @@ class ReferenceTest {
 
   @Test
   void shouldListAllCommands() throws IOException {
-    check("commands.md", CommandReference.of(Hotpair.commandLine(), new CommandLine(Bench.class)));
+    check(
+        "reference/commands.md",
+        CommandReference.of(Hotpair.commandLine(), new CommandLine(Bench.class)));
   }
 
   @Test
@@ -57,7 +59,7 @@ class ReferenceTest {
     StringWriter page = new StringWriter().append('\n');
     CommandLine hotpair = Hotpair.commandLine().setOut(new PrintWriter(page));
     assertEquals(0, hotpair.execute("settings", "--all", "--markdown"));
-    check("settings.md", page.getBuffer());
+    check("reference/settings.md", page.getBuffer());
   }
 
   @Test
@@ -71,7 +73,7 @@ class ReferenceTest {
           String.join(" | ", "| `" + metric.exportedName() + "`", type, labels, metric.help()));
       page.append(" |\n");
     }
-    check("metrics.md", page);
+    check("reference/metrics.md", page);
   }
 
   @Test

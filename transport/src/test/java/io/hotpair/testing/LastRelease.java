@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** The last release in the table of docs/releases.md. */
+/** The last release in the table of docs/operate/releases.md. */
 public final class LastRelease {
   private static final Pattern ROW = Pattern.compile("(?m)^\\| [0-9.]+ \\| ([0-9a-f]{7,}) \\|");
 
@@ -15,7 +15,7 @@ public final class LastRelease {
 
   /** Builds the release from the Git history, and returns its checkout inside the directory. */
   public static Path build(Path directory) throws IOException {
-    String table = Files.readString(TestFiles.HOME.resolve("docs/releases.md"));
+    String table = Files.readString(TestFiles.HOME.resolve("docs/operate/releases.md"));
     String commit = ROW.matcher(table).results().reduce((a, b) -> b).orElseThrow().group(1);
     assumeTrue(
         Program.succeeds("git", "-C", TestFiles.HOME, "cat-file", "-e", commit),

@@ -34,7 +34,7 @@ final class ResultsPage {
   }
 
   static String plotOf(Section section) {
-    return "results-" + section + ".svg";
+    return "results/" + section + ".svg";
   }
 
   private void paragraph(String text) {

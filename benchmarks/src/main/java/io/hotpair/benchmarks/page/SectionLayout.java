@@ -231,7 +231,7 @@ record SectionLayout(String title, String method, List<Row> rows) {
         "Channels, keys and embedding",
         """
         The load is puts to the sample key-value service. The first three columns have a remote client. The third column adds a
-        [key](security.md) to multicast. In the last column, the load comes from [inside the primary's process](in-process.md).
+        [key](operate/security.md) to multicast. In the last column, the load comes from [inside the primary's process](develop/in-process.md).
         """,
         List.of(
             P50,
@@ -261,7 +261,7 @@ record SectionLayout(String title, String method, List<Row> rows) {
         "The primary is stopped",
         """
         The benchmark freezes the primary or the leader with SIGSTOP, as if its host had hung, and resumes it after the failover. Both systems
-        must wait for a timeout. Aeron Cluster's is reduced as above. Hotpair's [adapts](tuning.md#the-failure-detection-timeout) to the heartbeats, and
+        must wait for a timeout. Aeron Cluster's is reduced as above. Hotpair's [adapts](operate/tuning.md#the-failure-detection-timeout) to the heartbeats, and
         each fault follows at least 7 s of calm. After a start, the gap is 100 ms or more, as the [fault matrix](#faults) shows.
         """,
         FAILOVER);
@@ -271,7 +271,7 @@ record SectionLayout(String title, String method, List<Row> rows) {
     return new SectionLayout(
         "Faults",
         """
-        The [fault matrix](drill.md#the-fault-matrix) injects each fault while two clients send operations. A fault passes if no operation
+        The [fault matrix](evaluate/drill.md#the-fault-matrix) injects each fault while two clients send operations. A fault passes if no operation
         was lost, repeated or answered wrongly, the history is linearizable, and the cluster became fully redundant again. The gap is the
         longest time without an answer. It includes the whole outage if the fault leaves no cluster that may serve. With `--chain`, many
         faults hit the same cluster in turn, so earlier faults can lengthen its adaptive failure-detection timeout.

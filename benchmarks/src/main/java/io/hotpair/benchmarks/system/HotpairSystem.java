@@ -102,8 +102,8 @@ public record HotpairSystem(
 
   /**
    * Returns a copy for the given number of sessions and subscribers. Unless overridden, it uses the
-   * timeouts recommended in docs/tuning.md, and an idle strategy that leaves the cores to the
-   * clients.
+   * timeouts recommended in docs/operate/tuning.md, and an idle strategy that leaves the cores to
+   * the clients.
    */
   public HotpairSystem forCrowd(int count) {
     return new HotpairSystem(name, pair.with(Setting.CLIENTS_MAX, count), nodeClass, cores, isInLab)

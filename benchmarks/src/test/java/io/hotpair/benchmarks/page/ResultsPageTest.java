@@ -85,8 +85,8 @@ class ResultsPageTest {
   @Test
   void shouldPlotALineForEachSystem() {
     Map<String, String> files = ResultsPage.render(Map.of(Section.HEADLINE, headline("")));
-    assertContains(files.get(ResultsPage.FILE), "](results-headline.svg)");
-    String svg = files.get("results-headline.svg");
+    assertContains(files.get(ResultsPage.FILE), "](results/headline.svg)");
+    String svg = files.get("results/headline.svg");
     assertEquals(4, svg.lines().filter(line -> line.startsWith("<polyline")).count());
     // The axis spans 0.1 to 1 ms, and the curve is at 0.1 ms for p90 and at 1 ms for p99.
     assertContains(svg, "points='290.0,292.0 510.0,64.0'");

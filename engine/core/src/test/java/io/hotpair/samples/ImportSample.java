@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The Java examples of docs/migrate.md. */
+/** The Java examples of docs/develop/migrate.md. */
 public final class ImportSample {
   private ImportSample() {}
 

@@ -6,7 +6,7 @@ import io.hotpair.engine.client.ClientDriver;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Settings;
 
-/** The example in docs/client.md of a program with many clients. */
+/** The example in docs/develop/client.md of a program with many clients. */
 public final class SharedDriverSample {
   private SharedDriverSample() {}
 

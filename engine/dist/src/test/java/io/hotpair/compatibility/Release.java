@@ -38,7 +38,10 @@ record Release(Path checkout, Path home, List<Path> jars) {
         .env("HOTPAIR_WARM_UP", "off");
   }
 
+  /** Returns a reference page. Up to 0.4.0, these pages were directly in {@code docs}. */
   String page(String name) {
-    return TestFiles.text(checkout.resolve("docs").resolve(name));
+    Path reference = checkout.resolve("docs/reference");
+    return TestFiles.text(
+        (Files.isDirectory(reference) ? reference : reference.getParent()).resolve(name));
   }
 }

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Every link into the manual must lead to an existing file and anchor. */
@@ -67,15 +66,14 @@ public class LinksTest {
   @Test
   void shouldListEveryPageInTheIndex() throws IOException {
     String index = Files.readString(DOCS.resolve("README.md"));
-    try (Stream<Path> files = Files.list(DOCS)) {
-      List<String> unlisted =
-          files
-              .map(file -> file.getFileName().toString())
-              .filter(name -> name.endsWith(".md") && !name.equals("README.md"))
-              .filter(name -> !index.contains("](" + name + ")"))
-              .toList();
-      assertEquals(List.of(), unlisted, "pages without a row in docs/README.md");
-    }
+    List<String> unlisted =
+        ReadmeTest.files(DOCS, ".md").stream()
+            .map(file -> DOCS.relativize(file).toString())
+            .filter(name -> !name.equals("README.md"))
+            .filter(name -> !name.startsWith("paged/")) // PagedTest checks the list of runbooks.
+            .filter(name -> !index.contains("](" + name + ")"))
+            .toList();
+    assertEquals(List.of(), unlisted, "pages without a row in docs/README.md");
   }
 
   /** Checks the file and, unless it is null, the anchor: a heading or an explicit id. */

@@ -100,7 +100,8 @@ class ReadmeTest {
             .map(Setting::key)
             .collect(Collectors.toUnmodifiableSet());
     List<String> missing = missing(SETTING, keys::contains);
-    missing.removeIf(found -> found.startsWith("docs/settings.md")); // It lists retired settings.
+    missing.removeIf(
+        found -> found.startsWith("docs/reference/settings.md")); // It lists retired settings.
     assertEquals(List.of(), missing);
   }
 
@@ -144,7 +145,7 @@ class ReadmeTest {
 
   @Test
   void shouldListEveryMessage() throws IOException {
-    String formats = Files.readString(HOME.resolve("docs/formats.md"));
+    String formats = Files.readString(HOME.resolve("docs/internals/formats.md"));
     String schema = Files.readString(HOME.resolve("transport/src/main/sbe/wire.xml"));
     List<String> missing =
         MESSAGE

@@ -18,7 +18,7 @@ class WatchdogStatesTest {
   @Test
   void shouldDocumentEveryStateAndTransition() throws IOException {
     List<String> documented =
-        Files.readAllLines(HOME.resolve("docs/protocol.md")).stream()
+        Files.readAllLines(HOME.resolve("docs/internals/protocol.md")).stream()
             .dropWhile(line -> !line.startsWith("| State | Role |"))
             .skip(2)
             .takeWhile(line -> line.startsWith("|"))

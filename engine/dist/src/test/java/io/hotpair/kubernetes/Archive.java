@@ -30,7 +30,7 @@ record Archive(Path home) {
 
   /** Returns the page's commands that begin with a prefix. */
   List<String> commands(String prefix) {
-    return TestFiles.text(home.resolve("docs/kubernetes.md"))
+    return TestFiles.text(home.resolve("docs/operate/kubernetes.md"))
         .lines()
         .map(String::strip)
         .filter(line -> line.startsWith(prefix))
@@ -39,7 +39,7 @@ record Archive(Path home) {
 
   /** Returns the blocks of commands between a heading of the page and the next heading. */
   List<String> blocks(String heading) {
-    String page = TestFiles.text(home.resolve("docs/kubernetes.md"));
+    String page = TestFiles.text(home.resolve("docs/operate/kubernetes.md"));
     String section = page.split("# " + heading + "\n", -1)[1].split("\n#", -1)[0];
     return Stream.of(section.split("\n\n", -1)).filter(text -> text.startsWith("    ")).toList();
   }

@@ -1,6 +1,6 @@
 package io.hotpair.journal.record;
 
-/** The flags of an output in a pack. docs/formats.md describes the encoding. */
+/** The flags of an output in a pack. docs/internals/formats.md describes the encoding. */
 final class OutputPackLayout {
   // An output starts with these flags. Each says that fields follow, in this order. The fields of a
   // flag that is not set are derived from the preceding output in the pack.

@@ -5,8 +5,8 @@ import org.agrona.DirectBuffer;
 
 /**
  * The header of a pack, which holds several records under one checksum. A pack is either a batch of
- * operations or a pack of outputs. docs/formats.md describes both. They are not SBE messages,
- * because most of their fields are optional or have a variable length.
+ * operations or a pack of outputs. docs/internals/formats.md describes both. They are not SBE
+ * messages, because most of their fields are optional or have a variable length.
  */
 public final class PackLayout {
   /** The maximum length of a pack in bytes. */

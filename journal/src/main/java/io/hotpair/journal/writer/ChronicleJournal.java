@@ -36,8 +36,8 @@ import org.agrona.DirectBuffer;
 
 /**
  * A node's journal on its local disk. The journal is a directory of segments. Each segment is a
- * Chronicle Queue, and only the process that created a segment appends to it. docs/formats.md
- * describes the layout.
+ * Chronicle Queue, and only the process that created a segment appends to it.
+ * docs/internals/formats.md describes the layout.
  *
  * <p>{@link Journal} gives the threading rules. Appending does not allocate in the steady state.
  */

@@ -28,7 +28,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Brings existing state into a new cluster. An import writes a backup that contains only a snapshot
  * of your data. {@link Restore} or {@code hotpair restore} then creates the cluster's directories
- * from that backup, on each host. See docs/migrate.md.
+ * from that backup, on each host. See docs/develop/migrate.md.
  *
  * <pre>{@code
  * StateImport.run(settings, backup, Engine::new, engine -> engine.loadFrom(database));

@@ -77,7 +77,7 @@ class MessageRingTest {
     assertFalse(ring.fill(packet, new FeedSession(-5, "trades", 2), 1_999_500, 20));
   }
 
-  /** The value follows from the description in docs/feed.md. */
+  /** The value follows from the description in docs/develop/feed.md. */
   @Test
   void shouldKeepTheDerivationOfASession() {
     assertEquals("tiUNhLxy4w", SESSION.toString());

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the steps of "Restore one component" in docs/backup.md, and of "A stopped link" in
- * docs/system.md, with real processes.
+ * docs/develop/system.md, with real processes.
  */
 class ComponentRestoreIT {
   private static final Pattern STEP = Pattern.compile("(?m)^ {3}((?:hotpair|mv) .*)$");
@@ -66,7 +66,7 @@ class ComponentRestoreIT {
   /** Clearing has applied executions from after the restore point. */
   private void resumeLink() throws IOException {
     Await.COMMANDS.state(this::status, status -> status.contains("LINK_STOPPED"));
-    String page = Files.readString(TestFiles.HOME.resolve("docs/system.md"));
+    String page = Files.readString(TestFiles.HOME.resolve("docs/develop/system.md"));
     String host = status().matches("(?s).*clearing on a: [^\\n]*: primary in view.*") ? "a" : "b";
     String resume =
         STEP.matcher(page)

@@ -49,7 +49,7 @@ class PowerCutIT {
     /** The standby, and then the primary while it serves alone. */
     ONE_BY_ONE;
 
-    /** The durability table of docs/promises.md. */
+    /** The durability table of docs/concepts/promises.md. */
     boolean mayLoseOperations(String durability) {
       return (this == ALL && !durability.equals("forced"))
           || (this == ONE_BY_ONE && durability.equals("mapped"));

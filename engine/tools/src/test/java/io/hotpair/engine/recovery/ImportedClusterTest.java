@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/migrate.md, and then operates the new cluster. */
+/** Follows docs/develop/migrate.md, and then operates the new cluster. */
 @Tag("slow")
 class ImportedClusterTest {
   private static final String SERVICE = "--service=" + BalanceService.class.getName();

@@ -3,8 +3,8 @@ package io.hotpair.engine.operator.console;
 import java.util.List;
 
 /**
- * The metrics that the console and the gateway export. {@code docs/metrics.md} is generated from
- * this enum.
+ * The metrics that the console and the gateway export. {@code docs/reference/metrics.md} is
+ * generated from this enum.
  */
 public enum Metric {
   CLUSTER_NODES(

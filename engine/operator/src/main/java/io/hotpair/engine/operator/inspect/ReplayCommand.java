@@ -100,7 +100,7 @@ final class ReplayCommand extends Tool.OfNode {
       names = "--pause",
       description =
           "Wait for Enter before the record of --to-sequence, so that you can set a breakpoint for"
-              + " it (docs/debug.md).")
+              + " it (docs/develop/debug.md).")
   private boolean isPauseAsked;
 
   @Option(names = "--digest", description = "Print the state's digest after the last record.")

@@ -22,7 +22,7 @@ class PagedTest {
   @Test
   void shouldHaveARunbookForEachPagingAlert() throws IOException {
     String rules = Files.readString(HOME.resolve("engine/dist/src/main/monitoring/alerts.yml"));
-    String manual = Files.readString(HOME.resolve("docs/operate.md"));
+    String manual = Files.readString(HOME.resolve("docs/operate/operate.md"));
     Set<String> named = new TreeSet<>();
     for (MatchResult rule : RULE.matcher(rules).results().toList()) {
       Set<String> pages =
@@ -32,7 +32,7 @@ class PagedTest {
               .collect(Collectors.toSet());
       assertEquals(rule.group().contains("severity: page") ? 1 : 0, pages.size(), rule.group());
       for (String page : pages) {
-        String link = "[" + rule.group(1) + "](" + page.replaceFirst("docs/", "") + ")";
+        String link = "[" + rule.group(1) + "](" + page.replaceFirst("docs/", "../") + ")";
         assertTrue(manual.contains(link), link);
       }
       named.addAll(pages);

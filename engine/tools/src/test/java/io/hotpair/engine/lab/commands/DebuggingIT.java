@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Follows docs/debug.md, with real processes and jdb. */
+/** Follows docs/develop/debug.md, with real processes and jdb. */
 class DebuggingIT {
   private static final String SOURCE =
       """

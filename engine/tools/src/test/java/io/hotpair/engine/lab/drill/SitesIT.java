@@ -507,7 +507,7 @@ class SitesIT {
 
   /** Returns the manual's command that contains a text, without its settings file. */
   private static String commandWith(String text) {
-    return TestFiles.text(TestFiles.HOME.resolve("docs/sites.md"))
+    return TestFiles.text(TestFiles.HOME.resolve("docs/operate/sites.md"))
         .lines()
         .map(String::strip)
         .filter(line -> line.startsWith("./hotpair ") && line.contains(text))

@@ -79,7 +79,8 @@ class PlanCommandTest {
   void shouldDrawThePictureOfTheManual() throws IOException {
     Path picture = directory.resolve("plan.svg");
     printed("--components", "2", "--svg", picture.toString());
-    assertEquals(Files.readString(HOME.resolve("docs/plan.svg")), Files.readString(picture));
+    assertEquals(
+        Files.readString(HOME.resolve("docs/operate/plan.svg")), Files.readString(picture));
   }
 
   @Test

@@ -6,7 +6,7 @@ import java.util.Set;
 /**
  * The states of a watchdog, and the legal transitions between them. Every state in which the
  * watchdog waits either has a deadline, or reports a reason and a remedy to the operator (L2).
- * docs/protocol.md lists the same transitions.
+ * docs/internals/protocol.md lists the same transitions.
  */
 public enum WatchdogState {
   /** The watchdog has not yet looked at its register. It leaves this state in its constructor. */

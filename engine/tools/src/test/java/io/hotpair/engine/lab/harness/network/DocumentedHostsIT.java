@@ -81,7 +81,7 @@ class DocumentedHostsIT {
   @Test
   void shouldRunTheSystem() throws IOException {
     createHosts(24, "10.0.0.1", "10.0.0.2", "10.0.0.3");
-    String file = "--system=" + printedIn("system.md");
+    String file = "--system=" + printedIn("develop/system.md");
     start("10.0.0.3", "watchdog --create", file);
     start("10.0.0.1", "node --host a", file);
     start("10.0.0.2", "node --host b", file);
@@ -118,7 +118,7 @@ class DocumentedHostsIT {
   void shouldRunTheTwoSites() throws IOException {
     List<String> nodes = List.of("10.1.0.1", "10.1.0.2", "10.2.0.1", "10.2.0.2");
     createHosts(8, "10.1.0.1", "10.1.0.2", "10.1.0.3", "10.2.0.1", "10.2.0.2", "10.2.0.3");
-    String file = "--config=" + printedIn("sites.md");
+    String file = "--config=" + printedIn("operate/sites.md");
     start("10.1.0.3", "watchdog --create", file);
     start("10.2.0.3", "watchdog --set hotpair.watchdog.id=1", file);
     for (String host : nodes) {
