@@ -231,7 +231,7 @@ record SectionLayout(String title, String method, List<Row> rows) {
         "Channels, keys and embedding",
         """
         The load is puts to the sample key-value service. The first three columns have a remote client. The third column adds a
-        [key](operate/security.md) to multicast. In the last column, the load comes from [inside the primary's process](develop/in-process.md).
+        [key](operate/security.md) to multicast. In the last column, the load comes from [inside the primary's process](develop/embed.md#submit-operations-in-process).
         """,
         List.of(
             P50,

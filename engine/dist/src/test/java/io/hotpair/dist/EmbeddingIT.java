@@ -47,7 +47,7 @@ class EmbeddingIT {
   /** The whole output of a failover, so no warning of the JVM goes unnoticed. */
   private static final String COUNTED = "counted 200\n";
 
-  /** The libraries that in-process.md lets a pure client exclude. */
+  /** The libraries that embed.md lets a pure client exclude. */
   private static final String OF_CHRONICLE =
       "(chronicle|affinity|posix|compiler|commons-cli|asm|jffi|jnr|jna-platform)-.*";
 

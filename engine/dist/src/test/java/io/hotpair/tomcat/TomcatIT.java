@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Deploys, undeploys and redeploys an embedded node and clients in Tomcat, each with its own jars.
  */
 class TomcatIT {
-  /** The thread-local variables that in-process.md names. */
+  /** The thread-local variables that embed.md names. */
   private static final Pattern LIBRARYS_VARIABLE =
       Pattern.compile("(key|value) of type \\[(com\\.sun\\.jna|net\\.openhft\\.chronicle)\\.");
 
