@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The mismatch at which a node's replay has stopped, and the operator's decision about it (S9). The
- * node deletes the file once the history has the decision, or once a replay has matched.
+ * node deletes the file once it has carried the decision out, or once a replay has matched.
  */
 @NullMarked
 public final class MismatchFile {

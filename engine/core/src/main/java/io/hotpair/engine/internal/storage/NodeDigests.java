@@ -44,12 +44,10 @@ public final class NodeDigests {
    * @param onAccepted runs if an operator has accepted other results, and again after a crash.
    */
   void start(Node node, Runnable onAccepted) {
-    mismatches.onLaunch(
-        file,
-        sequence -> {
-          onAccepted.run();
-          node.lossEpoch().onResultsReplaced(sequence, journal.epochs().lastEpoch());
-        });
+    long lastEpoch = journal.epochs().lastEpoch();
+    mismatches
+        .onLaunch(file, onAccepted)
+        .ifPresent(sequence -> node.lossEpoch().onResultsReplaced(sequence, lastEpoch));
     List<StoredDigest> stored = List.of();
     try {
       stored = file.entries();
@@ -96,10 +94,10 @@ public final class NodeDigests {
     }
   }
 
-  /** An acceptance stays on the disk until the history has it, so that no restart hides it. */
   private void forgetMismatch(Node node) {
+    mismatches.onConfirmed();
     if (!node.lossEpoch().isReplacementUnreported()) {
-      mismatches.onConfirmed();
+      mismatches.onLossReported();
     }
   }
 

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongConsumer;
+import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -26,6 +26,12 @@ final class ReplayMismatches {
   /** Lists the builds that have had their repair, oldest first. It is never set aside. */
   private static final String REPAIRED_NAME = "REPAIRED-BUILDS";
 
+  /**
+   * Has the record from which accepted results differ, until the history has that loss. It binds
+   * every build, because the digests that would show the difference are gone.
+   */
+  private static final String REPLACED_NAME = "REPLACED";
+
   private static final int MAX_BUILDS = 64;
   private static final String STOP_NOTICE = "replayMismatch";
   private static final String REPAIR_NOTICE = "replayRepaired";
@@ -35,6 +41,7 @@ final class ReplayMismatches {
   private final AdapterLog log;
   private final MismatchFile file;
   private final Path repaired;
+  private final Path replaced;
 
   ReplayMismatches(StoragePlan plan, StoragePort port) {
     this.port = port;
@@ -42,6 +49,7 @@ final class ReplayMismatches {
     log = plan.log();
     file = new MismatchFile(port.disk(), directory);
     repaired = directory.resolve(REPAIRED_NAME);
+    replaced = directory.resolve(REPLACED_NAME);
   }
 
   /** Stores a mismatch, and returns the failure to report. */
@@ -117,16 +125,16 @@ final class ReplayMismatches {
   /**
    * Carries out an operator's acceptance, and recalls a repair. The directory must be locked.
    *
-   * @param onAccepted gets the record at which the replay has differed. Each launch calls it again
-   *     until {@link #onConfirmed}.
+   * @return the record at which accepted results have differed, until {@link #onLossReported}.
    */
-  void onLaunch(DigestFile digests, LongConsumer onAccepted) {
+  OptionalLong onLaunch(DigestFile digests, Runnable onAccepted) {
     log.notices().clear(STOP_NOTICE); // an earlier launch may have used the same log
     log.notices().clear(REPAIR_NOTICE);
     try {
       Mismatch mismatch = ofThisBuild().orElse(null);
       if (mismatch != null && mismatch.acceptedWhy() != null) {
-        onAccepted.accept(mismatch.sequence());
+        port.disk().replace(replaced, mismatch.sequence() + "\n");
+        onAccepted.run();
         digests.removeFrom(mismatch.sequence());
         log.event(
             "replayAccepted",
@@ -136,12 +144,31 @@ final class ReplayMismatches {
             mismatch.id(),
             "why",
             mismatch.acceptedWhy());
+        file.delete();
       }
       if (port.disk().exists(repaired) && repairedBuilds().contains(port.build())) {
         raiseRepaired();
       }
+      return port.disk().exists(replaced) ? OptionalLong.of(readReplaced()) : OptionalLong.empty();
     } catch (IOException e) {
       throw unusable(e);
+    }
+  }
+
+  /** A damaged file still shows that results were replaced. */
+  private long readReplaced() throws IOException {
+    String text = port.disk().readText(replaced).strip();
+    return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
+  }
+
+  /** Forgets that results were replaced. Call this periodically. */
+  void onLossReported() {
+    try {
+      if (port.disk().exists(replaced)) {
+        port.disk().deleteDurably(replaced);
+      }
+    } catch (IOException e) {
+      // The next call tries again.
     }
   }
 

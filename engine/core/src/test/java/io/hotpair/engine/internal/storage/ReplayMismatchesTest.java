@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.storage;
 import static io.hotpair.testing.TextAssertions.assertContains;
 import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -82,18 +83,19 @@ class ReplayMismatchesTest {
 
     host.isPeerServing = true;
     host.launch("changed", 2);
+    assertEquals(Optional.empty(), file.read());
     assertEquals(Set.of(snapshot), DigestFile.read(host.directory).keySet());
     assertEquals(snapshot, BaselineFile.read(host.files.snapshots().store).sequence());
     assertEquals(List.of(), host.noticeCodes());
     assertTrue(host.events.containsAll(List.of("replayMismatch", "replayAccepted")));
 
     host.files.digests().storeLast(host.node);
-    host.launch("changed", 2);
-    assertEquals(0, host.node.lossEpoch().stated(), "a restart does not hide the new results");
+    host.launch("rebuilt", 2);
+    assertEquals(0, host.node.lossEpoch().stated(), "no other build hides the new results");
     host.lead();
     assertEquals(host.files.journal().epochs().lastEpoch(), host.node.lossEpoch().stated());
     host.files.digests().onDuty(host.node);
-    assertEquals(Optional.empty(), file.read());
+    assertFalse(Files.exists(host.directory.resolve("REPLACED")));
   }
 
   @Test

@@ -417,6 +417,11 @@ public final class ReplicaProtocol implements AdoptedView {
     return peerLastEpoch == view.epoch() && epochs.lastEpoch() == view.epoch();
   }
 
+  /** Returns whether a record of this node's journal belongs to the view's epoch. */
+  public boolean isInViewsEpoch(long sequence) {
+    return epochs.epochOf(sequence) == view.epoch();
+  }
+
   /** Returns whether this node's journal is known to be a prefix of the primary's. */
   public boolean isPrefix() {
     return isFollowing() && alignment.isPrefix();

@@ -76,8 +76,8 @@ public final class DigestComparison {
     }
     if (own == digest) {
       agreedAt = Math.max(agreedAt, sequence);
-      // A joining node may still lack the record in which the primary reports accepted results.
-      if (fromId == protocol.view().primaryId() && protocol.role() != NodeRole.CATCHING_UP) {
+      // The epoch's first record may report the accepted results, so it must have been applied.
+      if (fromId == protocol.view().primaryId() && protocol.isInViewsEpoch(sequence)) {
         lossEpoch.onPrimaryAgrees(sequence);
       }
       return 0;

@@ -15,6 +15,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -53,15 +54,20 @@ class DigestComparisonTest {
 
   @Test
   void shouldTakeAcceptedResultsForOldOnlyOnceThePrimaryHasThemToo() {
+    LongStream.rangeClosed(2, 12).forEach(sequence -> epochs.onRecord(1, sequence));
     lossEpoch.onResultsReplaced(8, 1);
     own.put(4, 40);
     own.put(8, 80);
     onDigest(4, 40);
-    onDigest(8, 81);
-    comparison.onDigest(2, epochs.lastEpoch(), 8, 80);
+    installView(2, OTHER);
+    onDigest(8, 80);
+    LongStream.rangeClosed(14, 16).forEach(sequence -> epochs.onRecord(2, sequence));
+    own.put(16, 160);
+    onDigest(16, 161);
+    comparison.onDigest(2, 2, 16, 160);
     assertTrue(lossEpoch.isReplacementUnreported());
 
-    onDigest(8, 80);
+    onDigest(16, 160);
     assertFalse(lossEpoch.isReplacementUnreported());
   }
 
