@@ -152,7 +152,7 @@ public final class NodeCounters implements AutoCloseable {
       wantedMembers.setRelease(node.protocol().sites().activeNodes());
     }
     warm.setRelease(node.sharedRole().isWarm() ? 1 : 0);
-    outputs.setRelease(node.outputs().said());
+    outputs.setRelease(node.outputs().published());
     followers.setRelease(node.outputs().following());
     for (LinkCounters link : links) {
       link.publish();

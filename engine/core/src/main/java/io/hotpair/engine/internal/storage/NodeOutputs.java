@@ -83,7 +83,7 @@ public final class NodeOutputs implements Agent {
     }
     try {
       // The apply thread still compares the later outputs, and may truncate them.
-      long needed = Math.min(holds.heldFrom(), sender.said() + 1);
+      long needed = Math.min(holds.heldFrom(), sender.published() + 1);
       retention.run(log, needed, nowMs);
       health.onSucceeded(StorageHealth.Task.OUTPUT_RETENTION);
     } catch (RuntimeException e) {

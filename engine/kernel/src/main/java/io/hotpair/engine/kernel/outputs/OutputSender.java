@@ -70,7 +70,7 @@ public final class OutputSender {
   private final Limit silence;
   private final int packBytes;
   private final OutputPackReader reader = new OutputPackReader();
-  private final AtomicLong said = new AtomicLong();
+  private final AtomicLong published = new AtomicLong();
 
   /**
    * The epoch that the watchdog has published since the last periodic check, or 0 if there was
@@ -82,7 +82,7 @@ public final class OutputSender {
   private volatile int following;
   private long nextStatusNs;
   private int rules;
-  private String lack;
+  private String clientRefusalReason;
 
   /** Creates a sender. The streams and the log are null if the service has no outputs. */
   public OutputSender(
@@ -133,7 +133,7 @@ public final class OutputSender {
     if (streams != null) {
       log.start(streams.position());
       queue.onStateReplaced();
-      said.lazySet(streams.position());
+      published.lazySet(streams.position());
       // Feeds that the background thread owns are returned when it finds that the log has changed.
       subscribers.stream().filter(subscriber -> !subscriber.isLagging()).forEach(this::begin);
     }
@@ -171,7 +171,7 @@ public final class OutputSender {
   public void flush() {
     if (log != null) {
       log.flush();
-      said.lazySet(log.end());
+      published.lazySet(log.end());
     }
   }
 
@@ -182,7 +182,7 @@ public final class OutputSender {
    *     room.
    */
   public void poll(long nowNs, boolean isAnswering, String clientRefusalReason) {
-    lack = clientRefusalReason;
+    this.clientRefusalReason = clientRefusalReason;
     if (log != null) {
       log.flush(); // an output is logged before it is sent (O4)
       holds.poll(streams, log, late, streamNames, nowNs);
@@ -379,9 +379,9 @@ public final class OutputSender {
           + maxFollowers
           + " subscribers (hotpair.clients.max). Close unused subscribers";
     }
-    return lack == null || sharesStream(request)
+    return clientRefusalReason == null || sharesStream(request)
         ? null
-        : "this node cannot accept another subscriber: " + lack;
+        : "this node cannot accept another subscriber: " + clientRefusalReason;
   }
 
   /** A subscriber needs no further resources if another one is served at its address (G3). */
@@ -472,8 +472,8 @@ public final class OutputSender {
    * Returns the total number of outputs that the service has published, including those before a
    * restart. Thread-safe.
    */
-  public long said() {
-    return said.get();
+  public long published() {
+    return published.get();
   }
 
   /** Returns the position up to which subscribers and peers can read the log. Thread-safe. */

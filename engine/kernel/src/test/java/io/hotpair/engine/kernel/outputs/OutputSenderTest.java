@@ -245,7 +245,7 @@ class OutputSenderTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
     assertEquals(3, journal.lastSequence());
     assertReceived(1, 1, 2);
     assertEquals(2, sender.readable());
-    assertEquals(2, sender.said());
+    assertEquals(2, sender.published());
   }
 
   @Test

@@ -57,7 +57,7 @@ public interface PeerOutput extends CatchUpOutput, RelayOutput {
 
   /**
    * Passes all records that have already arrived on the live stream to {@link
-   * io.hotpair.engine.kernel.node.Node#onLiveRecord}. A node that is being promoted calls this
+   * io.hotpair.engine.kernel.node.PeerInbox#onLiveRecord}. A node that is being promoted calls this
    * before the stream is closed (P7).
    */
   void drainRecords();

@@ -54,8 +54,8 @@ final class RefusedClients {
 
   /** The session limit is named before a lack of resources, because more would not lift it. */
   void refuse(long sessionId, RefusalCause cause, int responseStreamId, String responseChannel) {
-    String lack = sharedRole.clientRefusalReason();
-    if (cause == RefusalCause.NO_RESOURCES && lack == null) {
+    String shortage = sharedRole.clientRefusalReason();
+    if (cause == RefusalCause.NO_RESOURCES && shortage == null) {
       return; // The shortage has just ended, and the client will ask again.
     }
     for (Refusal refusal : refusals) {
@@ -72,7 +72,7 @@ final class RefusedClients {
     String reason =
         cause == RefusalCause.SESSION_LIMIT
             ? LIMIT_REACHED
-            : "the primary cannot accept another client: " + lack;
+            : "the primary cannot accept another client: " + shortage;
     UnsafeBuffer why = new UnsafeBuffer(reason.getBytes(StandardCharsets.UTF_8));
     refusals[next] = new Refusal(sessionId, untilNs, channel, why);
     count++;

@@ -52,8 +52,8 @@ final class SessionEgress extends SendQueue.Sender {
   private final AnswerChannel channel;
   private final StreamReport report;
 
-  /** Shared by all sessions. Read it through {@link #terms()}. */
-  private final MutableDirectBuffer terms;
+  /** Shared by all sessions. Read it through {@link #configuration()}. */
+  private final MutableDirectBuffer configuration;
 
   private final SendQueue queue;
 
@@ -99,7 +99,7 @@ final class SessionEgress extends SendQueue.Sender {
       String responseChannel,
       AnswerChannel channel,
       StreamReport report,
-      MutableDirectBuffer terms,
+      MutableDirectBuffer configuration,
       SendQueue queue,
       RefusedMessages.Budget budget) {
     assert session.isRemote() : "only a remote client has a channel";
@@ -109,7 +109,7 @@ final class SessionEgress extends SendQueue.Sender {
     this.responseChannel = responseChannel;
     this.channel = channel;
     this.report = report;
-    this.terms = terms;
+    this.configuration = configuration;
   }
 
   /** Makes every transition. */
@@ -133,9 +133,9 @@ final class SessionEgress extends SendQueue.Sender {
   }
 
   /** Returns the cluster configuration with this session's own window. */
-  private DirectBuffer terms() {
-    terms.putInt(0, session.window());
-    return terms;
+  private DirectBuffer configuration() {
+    configuration.putInt(0, session.window());
+    return configuration;
   }
 
   private boolean hasBacklog() {
@@ -314,7 +314,7 @@ final class SessionEgress extends SendQueue.Sender {
 
   void sendBacklogReport() {
     if (!isClosedByService()) {
-      sendOrKeep(Status.BACKLOG, 0, 0, terms(), terms.capacity());
+      sendOrKeep(Status.BACKLOG, 0, 0, configuration(), configuration.capacity());
     }
   }
 
@@ -322,7 +322,7 @@ final class SessionEgress extends SendQueue.Sender {
   void end() {
     forgetUnsent();
     become(State.DRAINING);
-    sendOrKeep(Status.SESSION_CLOSED, session.lastClientSequence(), 0, terms, 0);
+    sendOrKeep(Status.SESSION_CLOSED, session.lastClientSequence(), 0, configuration, 0);
     closeIfDrained();
   }
 
@@ -372,7 +372,7 @@ final class SessionEgress extends SendQueue.Sender {
   private int sendBacklog() {
     int count = 0;
     if (isOpenedDue) {
-      if (needsRetry(send(Status.SESSION_OPENED, 0, 0, terms(), terms.capacity()))) {
+      if (needsRetry(send(Status.SESSION_OPENED, 0, 0, configuration(), configuration.capacity()))) {
         return count;
       }
       isOpenedDue = false;

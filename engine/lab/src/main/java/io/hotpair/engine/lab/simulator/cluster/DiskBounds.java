@@ -167,7 +167,7 @@ final class DiskBounds {
     // The last two segments stay, and so do the outputs that the replay has not reached.
     boolean isOver =
         log.laterSegments().size() >= 2
-            && log.laterSegments().first() - 1 <= node.pipeline().outputs().said()
+            && log.laterSegments().first() - 1 <= node.pipeline().outputs().published()
             && log.length(log.first(), log.last()) > limits.maxBytes();
     if (!isOver || excessSince < log.first() || excessSince > log.last()) {
       excessSince = isOver ? log.last() : 0;

@@ -110,6 +110,6 @@ final class HoldCheck {
 
   /** Returns whether the node holds no output for the link. */
   boolean isReleased() {
-    return holds.heldFrom() > node.pipeline().outputs().said();
+    return holds.heldFrom() > node.pipeline().outputs().published();
   }
 }

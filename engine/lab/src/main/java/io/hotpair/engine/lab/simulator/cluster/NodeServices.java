@@ -65,7 +65,7 @@ final class NodeServices {
   private void requireOutputsHidden() {
     Node running = node.pipeline();
     long position = running.replicated().outputStreams().position();
-    if (Math.max(running.outputs().readable(), running.outputs().said()) >= position) {
+    if (Math.max(running.outputs().readable(), running.outputs().published()) >= position) {
       throw new Violation(
           "outputs-follow-their-callback",
           node.name() + " offers output " + position + ", whose callback has not returned");

@@ -53,7 +53,7 @@ final class RetentionChecks {
           new Violation(
               "no-single-clock-deletes",
               node.name() + " prunes output " + upTo + ", which is old only by its own clock"));
-    } else if (upTo > node.pipeline().outputs().said()) {
+    } else if (upTo > node.pipeline().outputs().published()) {
       failForOutput(sim, node, upTo + ", which its replay has not reached");
     }
   }

@@ -103,7 +103,7 @@ final class StorageChecks {
       return;
     }
     SimDisk log = node.disk().outputs();
-    long end = node.pipeline().outputs().said();
+    long end = node.pipeline().outputs().published();
     if (end > log.last()) {
       onPublished(node, end);
     }
