@@ -51,29 +51,35 @@ final class FsyncStart {
     standbysNs = fsyncNs / 2 >= SHORTEST_LIMIT_NS ? fsyncNs / 2 : 0;
   }
 
-  /** Returns whether the published slots must wait. */
-  boolean isHoldingBack(long nowNs) {
-    sinceNs = isWaiting ? sinceNs : nowNs;
-    isWaiting =
-        protocol.forced().isAwaitingPrimary()
-            && ring.lastPublished() > ring.journaled().get()
-            && (protocol.role() == NodeRole.HOT
-                ? areAnswersDue(nowNs - sinceNs)
-                : areStandbysBusy(nowNs - sinceNs));
-    return isWaiting;
+  /**
+   * Decides whether the published slots must wait. A hot standby first commits what it can, and
+   * flushes its answers when the wait ends.
+   */
+  void poll(long nowNs) {
+    if (!isWaiting) {
+      sinceNs = nowNs;
+    }
+    long waitedNs = nowNs - sinceNs;
+    if (!protocol.forced().isAwaitingPrimary() || ring.lastPublished() <= ring.journaled().get()) {
+      isWaiting = false;
+    } else if (protocol.role() == NodeRole.HOT) {
+      commitStage.poll();
+      isWaiting = areAnswersDue(waitedNs);
+      if (!isWaiting) {
+        output.flushAll(); // this thread may run the media driver
+      }
+    } else {
+      isWaiting = areStandbysBusy(waitedNs);
+    }
   }
 
+  /** Returns whether the last {@link #poll} held the published slots back. */
   boolean isWaiting() {
     return isWaiting;
   }
 
   private boolean areAnswersDue(long waitedNs) {
-    commitStage.poll();
-    if (ring.applied().get() < ring.committed().get() && waitedNs < ANSWERS_NS) {
-      return true;
-    }
-    output.flushAll(); // this thread may run the media driver
-    return false;
+    return ring.applied().get() < ring.committed().get() && waitedNs < ANSWERS_NS;
   }
 
   private boolean areStandbysBusy(long waitedNs) {

@@ -157,7 +157,8 @@ public final class Pipeline {
 
   /** Journals waiting records, within the current {@link #budget}. */
   public int journal(long nowNs) {
-    return fsyncStart.isHoldingBack(nowNs) ? 0 : append(false);
+    fsyncStart.poll(nowNs);
+    return fsyncStart.isWaiting() ? 0 : append(false);
   }
 
   /** Returns whether records or answers wait for a peer's ack, because fsyncs overlap (D1). */
