@@ -338,7 +338,7 @@ public final class Replica implements AutoCloseable {
     return new WarmUpAgent(
         stage,
         wiring.epochClock(),
-        new WarmUpAgent.RealNode(node.sharedRole(), wiring.journal()::lastSequence),
+        new WarmUpAgent.RealNode(node.sharedRole(), node.host(), wiring.journal()::lastSequence),
         log,
         settings.warmUp,
         dataPath::run);

@@ -54,7 +54,7 @@ public final class ReplicaStatus {
     applied = node.applied();
     committed = Math.max(applied, shared.committed());
     appended = Math.max(committed, journalEnd.getAsLong());
-    isWarm = shared.isWarm();
+    isWarm = node.host().isWarm();
     isInactive = isRunning && membership.role() == NodeRole.INACTIVE;
     this.notices = Stream.concat(notices.stream(), stalls.stream()).distinct().toList();
     this.failure = failure;

@@ -151,7 +151,7 @@ public final class NodeCounters implements AutoCloseable {
     if (node.protocol().sites().activeNodes() > 0) {
       wantedMembers.setRelease(node.protocol().sites().activeNodes());
     }
-    warm.setRelease(node.sharedRole().isWarm() ? 1 : 0);
+    warm.setRelease(node.host().isWarm() ? 1 : 0);
     outputs.setRelease(node.outputs().published());
     followers.setRelease(node.outputs().following());
     for (LinkCounters link : links) {

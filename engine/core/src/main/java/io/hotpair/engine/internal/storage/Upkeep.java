@@ -112,11 +112,11 @@ public final class Upkeep {
     }
     boolean isLow = freeBytes < lowBytes;
     boolean hasSpaceForLinks = node.links().isEmpty() || freeBytes >= linksLowBytes(lowBytes);
-    if (isLow == isDiskLow && hasSpaceForLinks == node.sharedRole().hasSpaceForLinks()) {
+    if (isLow == isDiskLow && hasSpaceForLinks == node.host().hasSpaceForLinks()) {
       return;
     }
     isDiskLow = isLow;
-    node.sharedRole().hasSpaceForLinks(hasSpaceForLinks);
+    node.host().hasSpaceForLinks(hasSpaceForLinks);
     String why =
         "Only "
             + (freeBytes >> 20)
@@ -127,7 +127,7 @@ public final class Upkeep {
             + " MiB are required (hotpair.disk.low.bytes). Intake is paused while this node is"
             + (hasSpaceForLinks ? " primary" : " primary, and its links wait too")
             + ". Free disk space to resume it";
-    node.sharedRole().stopIntake(isLow ? why : null);
+    node.host().stopIntake(isLow ? why : null);
     log.event(
         isLow ? "diskLow" : "diskEnough",
         "directory",

@@ -7,6 +7,7 @@ import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.wiring.LoggedNodeEvents;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ports.HostConditions;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,13 +35,14 @@ public final class WarmUpAgent implements Agent {
   private final Path directory;
   private final EpochNanoClock epochClock;
   private final SharedRole sharedRole;
+  private final HostConditions host;
   private final LongSupplier appended;
   private final EventLog log;
   private final WarmUpMode mode;
   private final Supplier<DataPathWarmUp.Result> dataPath;
 
   /** What the warm-up observes of the node that serves. */
-  public record RealNode(SharedRole role, LongSupplier appended) {}
+  public record RealNode(SharedRole role, HostConditions host, LongSupplier appended) {}
 
   /** The agent owns the directory, and deletes it when the warm-up ends. */
   public WarmUpAgent(
@@ -53,6 +55,7 @@ public final class WarmUpAgent implements Agent {
     this.directory = directory;
     this.epochClock = epochClock;
     sharedRole = node.role();
+    host = node.host();
     appended = node.appended();
     this.log = log;
     this.mode = mode;
@@ -106,7 +109,7 @@ public final class WarmUpAgent implements Agent {
         result.why(),
         "service",
         result.service());
-    sharedRole.onWarm();
+    host.onWarm();
   }
 
   private void rehearse() throws IOException {

@@ -349,7 +349,7 @@ public final class ReplicaWiring {
                     new FrameRejections(new OtherVersions(log.notices())),
                     cluster));
     output.open(transport, node.protocol());
-    node.sharedRole().limitClients(driver::lackForClients);
+    node.host().limitClients(driver::lackForClients);
     if (!settings.isObserver) {
       for (ReplicaPlan.Link link : plan.application().links()) {
         LinkWire wire = openOnDriver(() -> new LinkWire(link, settings, driver.aeron()));

@@ -11,6 +11,7 @@ import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ports.HostConditions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WarmUpAgentTest {
   @TempDir private Path directory;
   private final SharedRole sharedRole = new SharedRole();
+  private final HostConditions host = new HostConditions();
   private Path stage;
   private Path events;
 
@@ -39,11 +41,11 @@ class WarmUpAgentTest {
       WarmUpAgent agent = agent(stage, log);
       agent.doWork();
       assertFalse(Files.exists(stage));
-      assertFalse(sharedRole.isWarm());
+      assertFalse(host.isWarm());
       sharedRole.set(NodeRole.HOT, 0, true, true);
       assertThrows(AgentTerminationException.class, agent::doWork);
     }
-    assertTrue(sharedRole.isWarm());
+    assertTrue(host.isWarm());
     assertTrue(Files.readString(events).contains("\"rehearsed\""), Files.readString(events));
     assertFalse(Files.exists(stage), "journals of the rehearsal");
   }
@@ -55,7 +57,7 @@ class WarmUpAgentTest {
     try (EventLog log = EventLog.open(events, "node-0")) {
       assertThrows(AgentTerminationException.class, agent(noDirectory, log)::doWork);
     }
-    assertFalse(sharedRole.isWarm());
+    assertFalse(host.isWarm());
     assertTrue(Files.readString(events).contains("\"notRehearsed\""), Files.readString(events));
   }
 
@@ -76,7 +78,7 @@ class WarmUpAgentTest {
     return new WarmUpAgent(
         at,
         new HostClocks(0),
-        new WarmUpAgent.RealNode(sharedRole, () -> 0),
+        new WarmUpAgent.RealNode(sharedRole, host, () -> 0),
         log,
         WarmUpMode.FAILOVER,
         () -> fail("the data path was warmed up"));

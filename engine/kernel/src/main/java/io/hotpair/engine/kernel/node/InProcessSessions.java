@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.node;
 
 import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ports.HostConditions;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.ProducerQueues;
 import io.hotpair.engine.kernel.node.sessions.InProcessClients;
@@ -15,6 +16,7 @@ public final class InProcessSessions {
   private final OperationRing ring;
   private final ProducerQueues producers;
   private final SharedRole sharedRole;
+  private final HostConditions host;
   private final InProcessClients clients;
   private final int window;
 
@@ -22,11 +24,13 @@ public final class InProcessSessions {
       OperationRing ring,
       ProducerQueues producers,
       SharedRole sharedRole,
+      HostConditions host,
       InProcessClients clients,
       int window) {
     this.ring = ring;
     this.producers = producers;
     this.sharedRole = sharedRole;
+    this.host = host;
     this.clients = clients;
     this.window = window;
   }
@@ -40,7 +44,7 @@ public final class InProcessSessions {
    *     datagrams.
    */
   public InProcessIngress open(long sessionId, InProcessAnswers answers, Runnable wake) {
-    return new RingIngress(ring, producers, sharedRole, clients, sessionId, answers, wake);
+    return new RingIngress(ring, producers, sharedRole, host, clients, sessionId, answers, wake);
   }
 
   /**
@@ -49,7 +53,7 @@ public final class InProcessSessions {
    */
   public NamedIngress openNamed(
       long sessionId, SessionName name, InProcessAnswers answers, Runnable wake) {
-    return new RingIngress(ring, producers, sharedRole, clients, sessionId, answers, wake)
+    return new RingIngress(ring, producers, sharedRole, host, clients, sessionId, answers, wake)
         .named(name, window, answers);
   }
 

@@ -4,6 +4,7 @@ import io.hotpair.engine.kernel.node.links.LinkFeeds;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.pipeline.Pipeline;
+import io.hotpair.engine.kernel.node.ports.HostConditions;
 import io.hotpair.engine.kernel.node.sessions.Egress;
 import io.hotpair.engine.kernel.node.sessions.IngressFeed;
 import java.util.function.IntUnaryOperator;
@@ -14,6 +15,7 @@ import java.util.function.IntUnaryOperator;
 public final class Intake {
   private final ReplicaProtocol protocol;
   private final SharedRole sharedRole;
+  private final HostConditions host;
   private final Pipeline pipeline;
   private final IngressFeed ingress;
   private final RelayInbox relayInbox;
@@ -23,6 +25,7 @@ public final class Intake {
   Intake(
       ReplicaProtocol protocol,
       SharedRole sharedRole,
+      HostConditions host,
       Pipeline pipeline,
       IngressFeed ingress,
       RelayInbox relayInbox,
@@ -30,6 +33,7 @@ public final class Intake {
       Egress egress) {
     this.protocol = protocol;
     this.sharedRole = sharedRole;
+    this.host = host;
     this.pipeline = pipeline;
     this.ingress = ingress;
     this.relayInbox = relayInbox;
@@ -45,13 +49,13 @@ public final class Intake {
    *     that many operations to {@link Node#ingress}, and returns how many it passed.
    */
   public int poll(IntUnaryOperator clients, int limit) {
-    boolean isStopped = sharedRole.isIntakeStopped() && protocol.isSequencing();
+    boolean isStopped = host.isIntakeStopped() && protocol.isSequencing();
     ingress.pauseIntake(isStopped);
     boolean isTaking = pipeline.isReplayed() && (isStopped || ingress.onDuty());
     boolean isFollowing = pipeline.isReplayed() && sharedRole.isConnected();
     int rules = pipeline.rules().inForce().hotpair();
     // Links continue while intake is paused, because a cycle of links would otherwise deadlock.
-    int work = links.poll(isFollowing, sharedRole.hasSpaceForLinks(), rules);
+    int work = links.poll(isFollowing, host.hasSpaceForLinks(), rules);
     work += isTaking && relayInbox.mayPollClients() ? clients.applyAsInt(limit) : 0;
     ingress.watchBacklog();
     return work;

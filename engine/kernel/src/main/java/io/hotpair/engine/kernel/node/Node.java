@@ -21,6 +21,7 @@ import io.hotpair.engine.kernel.node.pipeline.DigestLog;
 import io.hotpair.engine.kernel.node.pipeline.DigestSample;
 import io.hotpair.engine.kernel.node.pipeline.Pipeline;
 import io.hotpair.engine.kernel.node.pipeline.TimerFeed;
+import io.hotpair.engine.kernel.node.ports.HostConditions;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.NodeSettings;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
@@ -70,6 +71,7 @@ public final class Node implements AutoCloseable {
   private final Journal journal;
   private final ReplicaProtocol protocol;
   private final SharedRole sharedRole = new SharedRole();
+  private final HostConditions host = new HostConditions();
 
   private final OperationRing ring;
   private final ProducerQueues producers;
@@ -125,7 +127,7 @@ public final class Node implements AutoCloseable {
     producers = new ProducerQueues(ring);
 
     NanoClock clock = ports.clocks().monotonic();
-    egress = new Egress(ports.network()::openAnswers, sharedRole, inProcess, settings, clock);
+    egress = new Egress(ports.network()::openAnswers, sharedRole, host, inProcess, settings, clock);
     ingress =
         new IngressFeed(
             ring,
@@ -133,11 +135,12 @@ public final class Node implements AutoCloseable {
             inProcess::isLive,
             () -> rulesInForce().hotpair(),
             sharedRole,
-            egress.notifier(),
+            host,
+            egress,
             settings,
             ports);
     relayInbox =
-        new RelayInbox(ring, protocol, ingress, sharedRole, settings.sessionTimeoutNs(), ports);
+        new RelayInbox(ring, protocol, ingress, host, settings.sessionTimeoutNs(), ports);
 
     int window = settings.configuration().sessionWindow();
     ReplicatedState state = new ReplicatedState(service, egress, window, capacities);
@@ -194,8 +197,8 @@ public final class Node implements AutoCloseable {
         register == null ? null : new ViewRelay(register, ports.network()::passOn);
     peerInbox =
         new PeerInbox(protocol, pipeline, catchUp, aligner, skips, views, comparison, viewRelay);
-    intake = new Intake(protocol, sharedRole, pipeline, ingress, relayInbox, links, egress);
-    inProcessSessions = new InProcessSessions(ring, producers, sharedRole, inProcess, window);
+    intake = new Intake(protocol, sharedRole, host, pipeline, ingress, relayInbox, links, egress);
+    inProcessSessions = new InProcessSessions(ring, producers, sharedRole, host, inProcess, window);
     configureProtocol(setup);
   }
 
@@ -366,7 +369,7 @@ public final class Node implements AutoCloseable {
     if (!isTimeKnown || nowNs - nextExpiryNs >= 0) {
       nextExpiryNs = nowNs + EXPIRY_INTERVAL_NS;
       isTimeKnown = true;
-      if (sharedRole.isIntakeStopped()) {
+      if (host.isIntakeStopped()) {
         ingress.onIntakePaused();
       } else {
         ingress.expireSessions();
@@ -533,6 +536,11 @@ public final class Node implements AutoCloseable {
   /** Returns a thread-safe view of this node's role. */
   public SharedRole sharedRole() {
     return sharedRole;
+  }
+
+  /** Returns the conditions of this node's host, which the runtime sets. Thread-safe. */
+  public HostConditions host() {
+    return host;
   }
 
   /** Returns the digests of the replicated state. Thread-safe. */

@@ -5,7 +5,7 @@ import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
-import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ports.HostConditions;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.RelayOutput;
@@ -48,7 +48,7 @@ public final class RelayInbox {
   private final ClientSequences sequences;
   private final IngressFeed ingress;
   private final OperationRing ring;
-  private final SharedRole sharedRole;
+  private final HostConditions host;
   private final RelayOutput output;
   private final NodeEvents events;
   private final long silenceNs;
@@ -98,13 +98,13 @@ public final class RelayInbox {
       OperationRing ring,
       ReplicaProtocol protocol,
       IngressFeed ingress,
-      SharedRole sharedRole,
+      HostConditions host,
       long sessionTimeoutNs,
       NodePorts ports) {
     this.ring = ring;
     this.protocol = protocol;
     this.ingress = ingress;
-    this.sharedRole = sharedRole;
+    this.host = host;
     nodeId = protocol.self().nodeId();
     sequences = ring.clientSequences();
     perCycle = ring.capacities().get(Capacity.RELAYED_PER_CYCLE);
@@ -122,7 +122,7 @@ public final class RelayInbox {
    * @return false if the caller must retry with the same message.
    */
   public boolean onRelayed(int standbyId, long sessionId, BooleanSupplier delivery) {
-    if (protocol.role() != NodeRole.PRIMARY || sharedRole.isIntakeStopped()) {
+    if (protocol.role() != NodeRole.PRIMARY || host.isIntakeStopped()) {
       return true; // the client retransmits
     }
     if (!ingress.isReadyForRelayed() || perCycle.isReachedBy(takenInCycle)) {

@@ -108,7 +108,7 @@ class ClientIsolationTest {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.open(5);
       primary.pass(LonePrimary.TURN_NS);
-      primary.node.sharedRole().limitClients(() -> "no files");
+      primary.node.host().limitClients(() -> "no files");
       primary.open(5);
       primary.hear(ingress -> ingress.onSessionOpen(6, 1, "another address"));
       primary.offer(5, 1, SHORT);
@@ -117,7 +117,7 @@ class ClientIsolationTest {
           List.of("SESSION_OPENED 5.0", "SESSION_OPENED 5.0", "OK 5.1", "SESSION_REFUSED 6.0"),
           primary.sent);
       assertEquals(List.of("the primary cannot accept another client: no files"), primary.refusals);
-      primary.node.sharedRole().limitClients(() -> null);
+      primary.node.host().limitClients(() -> null);
       primary.open(6);
       primary.pass(LonePrimary.TURN_NS);
       assertTrue(primary.sent.contains("SESSION_OPENED 6.0"), primary.sent.toString());
@@ -131,7 +131,7 @@ class ClientIsolationTest {
         primary.open(i);
         primary.pass(LonePrimary.TURN_NS);
       }
-      primary.node.sharedRole().limitClients(() -> "no memory");
+      primary.node.host().limitClients(() -> "no memory");
       primary.open(LonePrimary.MAX_SESSIONS + 1);
       primary.pass(LonePrimary.TURN_NS);
       assertEquals(1, primary.refusals.size());
@@ -143,7 +143,7 @@ class ClientIsolationTest {
   void shouldNotRefuseAClientIfTheShortageEndsMeanwhile() {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       Queue<String> once = new ArrayDeque<>(List.of("no files"));
-      primary.node.sharedRole().limitClients(once::poll);
+      primary.node.host().limitClients(once::poll);
       primary.open(5);
       primary.pass(LonePrimary.TURN_NS);
       assertEquals(List.of(), primary.sent);

@@ -42,7 +42,7 @@ class LinkShareTest extends LinkFixture {
 
   @Test
   void shouldContinueWhileIntakeIsPaused() {
-    target.node.sharedRole().stopIntake("the disk is low");
+    target.node.host().stopIntake("the disk is low");
     source.publish(3, 2);
     run(1);
 
@@ -53,7 +53,7 @@ class LinkShareTest extends LinkFixture {
   void shouldWaitAndKeepConfirmingWhileTheDiskIsNearlyFull() {
     source.publish(2, 2);
     run(1);
-    target.node.sharedRole().hasSpaceForLinks(false);
+    target.node.host().hasSpaceForLinks(false);
     source.confirmations.clear();
     source.publish(2, 2);
     run(10);
@@ -62,7 +62,7 @@ class LinkShareTest extends LinkFixture {
     assertTrue(source.confirmations.stream().anyMatch(each -> each.number() == 2));
     assertNull(target.linkStop);
 
-    target.node.sharedRole().hasSpaceForLinks(true);
+    target.node.host().hasSpaceForLinks(true);
     run(0.1);
     assertEquals(numbers(1, 2, 3, 4), applied);
   }

@@ -2,12 +2,9 @@ package io.hotpair.engine.kernel.node.membership;
 
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.protocol.View;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 
 /**
- * Exposes this node's role to other threads. The sequencing thread writes the role. A value may be
+ * Exposes this node's role and progress to other threads. The sequencing thread writes them. A value may be
  * stale as soon as it is read. If a producer queues a record based on a stale role, the journal
  * stage drops that record.
  */
@@ -16,8 +13,6 @@ public final class SharedRole {
   private volatile long sequencingEpoch;
   private volatile boolean isConnected;
   private volatile boolean isAnswering;
-  private volatile String whyIntakeIsStopped;
-  private volatile Supplier<String> clientRefusalReason = () -> null;
   private volatile long incarnation;
   private volatile boolean isFirstToAnswer;
   private volatile long heldByPrimary;
@@ -25,11 +20,6 @@ public final class SharedRole {
   private volatile Membership membership = new Membership(NodeRole.RECOVERING, View.NONE);
   private volatile long committed;
   private volatile boolean isMemberSilent;
-  private volatile boolean isWarm;
-  private volatile boolean hasSpaceForLinks = true;
-
-  /** The number of sessions that this node answers at each address. */
-  private final Map<String, Integer> sessionsAt = new ConcurrentHashMap<>();
 
   /** A view, and this node's role in it. */
   public record Membership(NodeRole role, View view) {}
@@ -77,69 +67,6 @@ public final class SharedRole {
    */
   public boolean isAnswering() {
     return isAnswering;
-  }
-
-  /**
-   * Pauses the intake of operations, for example because the disk is nearly full. Thread-safe.
-   *
-   * @param why the reason that is sent to clients, or null to resume intake.
-   */
-  public void stopIntake(String why) {
-    whyIntakeIsStopped = why;
-  }
-
-  /** Returns the reason why intake is paused, or null if it is not paused. */
-  public String whyIntakeIsStopped() {
-    return whyIntakeIsStopped;
-  }
-
-  /** Returns whether intake is paused. */
-  public boolean isIntakeStopped() {
-    return whyIntakeIsStopped != null;
-  }
-
-  /** Sets whether links may add operations, which they do while intake is paused. Thread-safe. */
-  public void hasSpaceForLinks(boolean hasSpace) {
-    hasSpaceForLinks = hasSpace;
-  }
-
-  public boolean hasSpaceForLinks() {
-    return hasSpaceForLinks;
-  }
-
-  /**
-   * Sets the check for whether new clients must be refused. Thread-safe.
-   *
-   * @param lack a supplier of the reason for the refusal, including the remedy. It returns null if
-   *     there is room for another client.
-   */
-  public void limitClients(Supplier<String> lack) {
-    clientRefusalReason = lack;
-  }
-
-  /**
-   * Returns why new clients are refused, including the remedy. Returns null if there is room for
-   * another client.
-   */
-  public String clientRefusalReason() {
-    return clientRefusalReason.get();
-  }
-
-  /**
-   * Like {@link #clientRefusalReason()}, but a session that shares open streams needs no room (G3).
-   */
-  public String clientRefusalReason(int responseStreamId, String responseChannel) {
-    return sessionsAt.containsKey(responseStreamId + " " + responseChannel)
-        ? null
-        : clientRefusalReason();
-  }
-
-  /** Counts the sessions that this node answers at an address. Call this on the apply thread. */
-  public void onSessionsAt(int responseStreamId, String responseChannel, int change) {
-    sessionsAt.merge(
-        responseStreamId + " " + responseChannel,
-        change,
-        (count, more) -> count + more == 0 ? null : count + more);
   }
 
   /**
@@ -224,14 +151,5 @@ public final class SharedRole {
    */
   public boolean isMemberSilent() {
     return isMemberSilent;
-  }
-
-  /** Notes that the warm-up has finished, or that the node has no warm-up. Thread-safe. */
-  public void onWarm() {
-    isWarm = true;
-  }
-
-  public boolean isWarm() {
-    return isWarm;
   }
 }

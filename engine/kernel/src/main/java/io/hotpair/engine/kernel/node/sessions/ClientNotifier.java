@@ -1,7 +1,7 @@
 package io.hotpair.engine.kernel.node.sessions;
 
 import io.hotpair.engine.kernel.model.Limit;
-import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ports.HostConditions;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.AnswerChannel.Status;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,7 @@ final class ClientNotifier {
       "The primary is working off a backlog. Requests wait their turn.";
 
   private final AnswerChannel.Opener opener;
-  private final SharedRole sharedRole;
+  private final HostConditions host;
   private final ManyToOneConcurrentArrayQueue<Requester> requesters;
   private final Limit maxRequesters;
   private final Map<Long, AnswerChannel> channels = new LinkedHashMap<>();
@@ -33,11 +33,11 @@ final class ClientNotifier {
 
   private record Requester(long sessionId, int responseStreamId, String responseChannel) {}
 
-  ClientNotifier(AnswerChannel.Opener opener, SharedRole sharedRole, Limit maxRequesters) {
+  ClientNotifier(AnswerChannel.Opener opener, HostConditions host, Limit maxRequesters) {
     this.maxRequesters = maxRequesters;
     requesters = new ManyToOneConcurrentArrayQueue<>(Math.max(2, maxRequesters.intValue()));
     this.opener = opener;
-    this.sharedRole = sharedRole;
+    this.host = host;
   }
 
   /**
@@ -68,7 +68,7 @@ final class ClientNotifier {
     if (!isNotificationDue) {
       return;
     }
-    String why = sharedRole.whyIntakeIsStopped();
+    String why = host.whyIntakeIsStopped();
     if (why == null && !isBacklogged) {
       isNotificationDue = false;
       requesters.clear();

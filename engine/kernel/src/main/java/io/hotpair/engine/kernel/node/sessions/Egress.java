@@ -5,6 +5,7 @@ import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ports.HostConditions;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.node.ring.RefusalCause;
 import io.hotpair.engine.kernel.node.ring.RepeatRequest;
@@ -29,6 +30,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputSender.Clients {
   private final AnswerChannel.Opener opener;
   private final SharedRole sharedRole;
+  private final HostConditions host;
   private final UnsafeBuffer configuration = new UnsafeBuffer(new byte[5 * Integer.BYTES]);
   private final ClientNotifier notifier;
   private final Long2ObjectHashMap<SessionEgress> egresses = new Long2ObjectHashMap<>();
@@ -38,6 +40,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   private final RefusedClients refused;
   private final DelayedAnswers delayedAnswers;
   private final StatedAddresses stated;
+  private final AnswerAddresses addresses = new AnswerAddresses();
   private OutputSender outputs;
   private boolean isActive;
 
@@ -52,11 +55,13 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   public Egress(
       AnswerChannel.Opener opener,
       SharedRole sharedRole,
+      HostConditions host,
       InProcessClients inProcess,
       PipelineSettings settings,
       NanoClock clock) {
     this.opener = opener;
     this.sharedRole = sharedRole;
+    this.host = host;
     this.inProcess = inProcess;
     Capacities capacities = settings.capacities();
     refusedBudget = new RefusedMessages.Budget(clock, capacities);
@@ -66,10 +71,10 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
         2 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMillis(settings.sessionTimeoutNs()));
     configuration.putInt(
         3 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMicros(settings.waits().secondAnswerNs()));
-    notifier = new ClientNotifier(opener, sharedRole, capacities.get(Capacity.NOTIFIED_CLIENTS));
+    notifier = new ClientNotifier(opener, host, capacities.get(Capacity.NOTIFIED_CLIENTS));
     stated = new StatedAddresses(capacities.get(Capacity.STATED_ADDRESSES));
     refused =
-        new RefusedClients(opener, sharedRole, clock, capacities.get(Capacity.REFUSED_CLIENTS));
+        new RefusedClients(opener, host, clock, capacities.get(Capacity.REFUSED_CLIENTS));
     delayedAnswers =
         new DelayedAnswers(
             egresses,
@@ -142,7 +147,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
         new SessionEgress(
             session, responseChannel, channel, report, configuration, unsent, refusedBudget);
     egresses.put(session.id(), egress);
-    sharedRole.onSessionsAt(streamId, responseChannel, 1);
+    addresses.add(streamId, responseChannel);
     return egress;
   }
 
@@ -286,7 +291,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   private void uncount(SessionEgress egress) {
     int streamId = egress.session().responseStreamId();
     delayedAnswers.leave(streamId, egress.responseChannel());
-    sharedRole.onSessionsAt(streamId, egress.responseChannel(), -1);
+    addresses.remove(streamId, egress.responseChannel());
   }
 
   public void onRepeatRequest(Session session, RepeatRequest request, long clientSequence) {
@@ -417,7 +422,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
     delayedAnswers.poll(nowNs);
     int count = sendAnswers();
     if (outputs != null) {
-      outputs.poll(nowNs, isSending, sharedRole.clientRefusalReason());
+      outputs.poll(nowNs, isSending, host.clientRefusalReason());
     }
     notifier.poll(egresses.values());
     refused.poll();
@@ -425,8 +430,12 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   }
 
   /** Returns the notifier that tells clients why they wait. */
-  public ClientNotifier notifier() {
+  ClientNotifier notifier() {
     return notifier;
+  }
+
+  AnswerAddresses addresses() {
+    return addresses;
   }
 
   public void close() {

@@ -8,6 +8,7 @@ import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.model.WireVersion5;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ports.HostConditions;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
@@ -51,7 +52,9 @@ public final class IngressFeed {
   private final SessionTimeouts timeouts;
   private final IntSupplier rules;
   private final SharedRole sharedRole;
+  private final HostConditions host;
   private final ClientNotifier notifier;
+  private final AnswerAddresses addresses;
   private final int maxSessions;
   private final int window;
   private final Limit drained;
@@ -80,7 +83,8 @@ public final class IngressFeed {
       LongPredicate isLive,
       IntSupplier rules,
       SharedRole sharedRole,
-      ClientNotifier notifier,
+      HostConditions host,
+      Egress egress,
       PipelineSettings settings,
       NodePorts ports) {
     this.protocol = protocol;
@@ -88,7 +92,9 @@ public final class IngressFeed {
     timeouts = new SessionTimeouts(clientSequences, isLive);
     this.rules = rules;
     this.sharedRole = sharedRole;
-    this.notifier = notifier;
+    this.host = host;
+    notifier = egress.notifier();
+    addresses = egress.addresses();
     pending = new PendingOperations(settings.pendingCapacity(), clientSequences);
     maxSessions = settings.maxSessions();
     drained = settings.capacities().get(Capacity.DRAINED_PER_CYCLE);
@@ -254,7 +260,7 @@ public final class IngressFeed {
       return true;
     }
     boolean isAtLimit = clientSequences.remoteSessions() >= maxSessions;
-    if (isAtLimit || sharedRole.clientRefusalReason(responseStreamId, responseChannel) != null) {
+    if (isAtLimit || !hasRoomFor(responseStreamId, responseChannel)) {
       RefusalCause cause = isAtLimit ? RefusalCause.SESSION_LIMIT : RefusalCause.NO_RESOURCES;
       publisher.refusal(sessionId, cause, responseStreamId, responseChannel);
       return true;
@@ -269,6 +275,11 @@ public final class IngressFeed {
     timeouts.restart(sessionId);
     clientSequences.onTaken(RecordKind.SESSION_OPEN, sessionId, 0);
     return true;
+  }
+
+  /** A session that shares open streams needs no room (G3). */
+  private boolean hasRoomFor(int responseStreamId, String responseChannel) {
+    return addresses.contains(responseStreamId, responseChannel) || host.clientRefusalReason() == null;
   }
 
   /**
@@ -486,7 +497,7 @@ public final class IngressFeed {
 
   /** Sequences a new primary's first pending operations, unless intake is paused. */
   public void sequencePending() {
-    if (!sharedRole.isIntakeStopped()) {
+    if (!host.isIntakeStopped()) {
       onDuty();
     }
   }

@@ -1,7 +1,7 @@
 package io.hotpair.engine.kernel.node.sessions;
 
 import io.hotpair.engine.kernel.model.Limit;
-import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ports.HostConditions;
 import io.hotpair.engine.kernel.node.ring.RefusalCause;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.AnswerChannel.Result;
@@ -28,7 +28,7 @@ final class RefusedClients {
       "the cluster has reached its session limit (hotpair.clients.max). Close unused clients";
 
   private final AnswerChannel.Opener opener;
-  private final SharedRole sharedRole;
+  private final HostConditions host;
   private final NanoClock clock;
   private final Refusal[] refusals;
   private final Limit capacity;
@@ -44,17 +44,17 @@ final class RefusedClients {
   }
 
   RefusedClients(
-      AnswerChannel.Opener opener, SharedRole sharedRole, NanoClock clock, Limit capacity) {
+      AnswerChannel.Opener opener, HostConditions host, NanoClock clock, Limit capacity) {
     this.capacity = capacity;
     refusals = new Refusal[capacity.intValue()];
     this.opener = opener;
-    this.sharedRole = sharedRole;
+    this.host = host;
     this.clock = clock;
   }
 
   /** The session limit is named before a lack of resources, because more would not lift it. */
   void refuse(long sessionId, RefusalCause cause, int responseStreamId, String responseChannel) {
-    String shortage = sharedRole.clientRefusalReason();
+    String shortage = host.clientRefusalReason();
     if (cause == RefusalCause.NO_RESOURCES && shortage == null) {
       return; // The shortage has just ended, and the client will ask again.
     }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.node.sessions;
 
 import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ports.HostConditions;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.ProducerQueue;
 import io.hotpair.engine.kernel.node.ring.ProducerQueues;
@@ -27,6 +28,7 @@ public final class RingIngress implements InProcessIngress {
 
   private final OperationRing ring;
   private final SharedRole sharedRole;
+  private final HostConditions host;
   private final InProcessClients clients;
   private final InProcessClient client;
   private final long sessionId;
@@ -51,6 +53,7 @@ public final class RingIngress implements InProcessIngress {
       OperationRing ring,
       ProducerQueues producers,
       SharedRole sharedRole,
+      HostConditions host,
       InProcessClients clients,
       long sessionId,
       InProcessAnswers answers,
@@ -58,6 +61,7 @@ public final class RingIngress implements InProcessIngress {
     this.wake = wake;
     this.ring = ring;
     this.sharedRole = sharedRole;
+    this.host = host;
     this.sessionId = sessionId;
     queue = producers.forSession(sessionId);
     this.clients = clients;
@@ -124,7 +128,7 @@ public final class RingIngress implements InProcessIngress {
     if (epoch == 0 || sharedRole.isStopped()) {
       return NOT_PRIMARY;
     }
-    if (sharedRole.isIntakeStopped()) {
+    if (host.isIntakeStopped()) {
       return BACK_PRESSURED;
     }
     // Reopen the session in each epoch, because the earlier SESSION_OPEN record may have been

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.model.Capacity;
-import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ports.HostConditions;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -18,7 +18,7 @@ class BacklogWatchTest {
       new BacklogWatch(
           ring,
           new ClientNotifier(
-              null, new SharedRole(), Capacities.PRODUCTION.get(Capacity.NOTIFIED_CLIENTS)),
+              null, new HostConditions(), Capacities.PRODUCTION.get(Capacity.NOTIFIED_CLIENTS)),
           SECOND_NS);
 
   @Test

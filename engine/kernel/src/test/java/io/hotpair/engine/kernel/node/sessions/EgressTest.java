@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ports.HostConditions;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.BlockPool;
@@ -30,6 +31,7 @@ class EgressTest {
             return new WrittenChannel();
           },
           sharedRole,
+          new HostConditions(),
           new InProcessClients(),
           PipelineSettings.DEFAULT,
           () -> nowNs);

@@ -80,7 +80,7 @@ class IngressFeedTest {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.open(5);
       primary.pass(LonePrimary.TURN_NS);
-      primary.node.sharedRole().stopIntake("the disk is full");
+      primary.node.host().stopIntake("the disk is full");
       assertTrue(isTaken(primary, 1));
       assertTrue(isTaken(primary, 1), "a repeat");
       assertTrue(isTaken(primary, 2));
@@ -88,7 +88,7 @@ class IngressFeedTest {
       primary.pass(LonePrimary.TURN_NS);
       assertEquals(List.of("open 5"), service.told);
 
-      primary.node.sharedRole().stopIntake(null);
+      primary.node.host().stopIntake(null);
       primary.hear(ingress -> {});
       primary.pass(LonePrimary.TURN_NS);
       assertEquals(List.of("open 5", "operation 5.1", "operation 5.2", "close 5"), service.told);
@@ -100,7 +100,7 @@ class IngressFeedTest {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.hear(ingress -> ingress.onSessionOpen(5, 1, "gateway"));
       primary.pass(LonePrimary.TURN_NS);
-      primary.node.sharedRole().limitClients(() -> "no memory");
+      primary.node.host().limitClients(() -> "no memory");
       primary.hear(ingress -> ingress.onSessionOpen(6, 1, "gateway"));
       primary.hear(ingress -> ingress.onSessionOpen(7, 1, "other"));
       primary.hear(ingress -> ingress.onSessionClose(5));

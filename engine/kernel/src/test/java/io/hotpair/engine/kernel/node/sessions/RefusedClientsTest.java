@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.model.Capacity;
-import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ports.HostConditions;
 import io.hotpair.engine.kernel.node.ring.RefusalCause;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ class RefusedClientsTest {
   private RefusedClients withChannelsThatConnectAfter(long delayNs) {
     return new RefusedClients(
         (streamId, channel) -> new SlowChannel(delayNs),
-        new SharedRole(),
+        new HostConditions(),
         () -> nowNs,
         Capacities.PRODUCTION.get(Capacity.REFUSED_CLIENTS));
   }

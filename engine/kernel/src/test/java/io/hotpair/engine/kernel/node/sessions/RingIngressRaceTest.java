@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ports.HostConditions;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.ProducerQueues;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
@@ -37,7 +38,7 @@ class RingIngressRaceTest {
     }
 
     InProcessIngress open(long sessionId) {
-      return new RingIngress(ring, producers, role, clients, sessionId, this, () -> {});
+      return new RingIngress(ring, producers, role, new HostConditions(), clients, sessionId, this, () -> {});
     }
 
     @Override

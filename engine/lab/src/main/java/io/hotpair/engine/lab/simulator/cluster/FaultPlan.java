@@ -1,6 +1,6 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
-import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ports.HostConditions;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
 import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
@@ -196,7 +196,7 @@ public final class FaultPlan {
         }
       }
       case LOW_DISK -> fillDisk(node);
-      case CLIENT_LIMIT -> restrict(node, (role, why) -> role.limitClients(() -> why));
+      case CLIENT_LIMIT -> restrict(node, (host, why) -> host.limitClients(() -> why));
       case CLIENT_STALL -> random.oneOf(sim.clients()).stall(2 * lasting());
       case SLOW_RESTORE -> node.threads().pauseSnapshots(sim.nowNs(), lasting());
       case IO_ERROR -> {
@@ -255,18 +255,18 @@ public final class FaultPlan {
   }
 
   /** Gives a running process a reason to turn clients away, and later withdraws that reason. */
-  private void restrict(SimNode node, BiConsumer<SharedRole, String> reason) {
+  private void restrict(SimNode node, BiConsumer<HostConditions, String> reason) {
     if (node.isUp()) {
-      SharedRole role = node.pipeline().sharedRole();
-      reason.accept(role, SHORTAGE);
-      later(() -> reason.accept(role, null));
+      HostConditions host = node.pipeline().host();
+      reason.accept(host, SHORTAGE);
+      later(() -> reason.accept(host, null));
     }
   }
 
   private void fillDisk(SimNode node) {
-    restrict(node, SharedRole::stopIntake);
+    restrict(node, HostConditions::stopIntake);
     if (sim.incomingLink().isPresent() && random.happens(0.5)) {
-      restrict(node, (role, why) -> role.hasSpaceForLinks(why == null));
+      restrict(node, (host, why) -> host.hasSpaceForLinks(why == null));
     }
   }
 

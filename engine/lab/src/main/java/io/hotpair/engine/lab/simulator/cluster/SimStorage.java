@@ -94,7 +94,7 @@ final class SimStorage implements StoragePort {
   }
 
   private long freeBytes() {
-    boolean isLow = node.isUp() && node.pipeline().sharedRole().isIntakeStopped();
+    boolean isLow = node.isUp() && node.pipeline().host().isIntakeStopped();
     wasLow |= isLow;
     if (isLow) {
       return 1;
