@@ -11,6 +11,7 @@ import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.NodeSettings;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.engine.kernel.node.sessions.ClientPath;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -84,7 +85,7 @@ public final class PipelinePair implements AutoCloseable {
     long deadlineNs = System.nanoTime() + TIMEOUT_NS;
     while (opened < nodes.size()) {
       duty(); // The nodes need the current time before they can handle a client.
-      nodes.forEach(node -> node.ingress().onSessionOpen(SESSION, 1, CHANNEL));
+      nodes.forEach(node -> node.ingress().sessions().onSessionOpen(SESSION, 1, CHANNEL));
       if (System.nanoTime() - deadlineNs > 0) {
         throw new IllegalStateException("no session was opened: " + opened);
       }
@@ -95,7 +96,11 @@ public final class PipelinePair implements AutoCloseable {
   /** Offers an operation to all nodes. Returns false under back pressure. */
   public boolean offer(DirectBuffer buffer, int offset, int length) {
     for (int i = 0; i < nodes.size(); i++) {
-      if (!nodes.get(i).ingress().onOffer(SESSION, clientSequence + 1, buffer, offset, length)) {
+      if (!nodes
+          .get(i)
+          .ingress()
+          .operations()
+          .onOffer(ClientPath.DIRECT, SESSION, clientSequence + 1, buffer, offset, length)) {
         return false;
       }
     }

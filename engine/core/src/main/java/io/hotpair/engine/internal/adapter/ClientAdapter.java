@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.adapter;
 import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.sessions.ClientPath;
 import io.hotpair.engine.kernel.outputs.FollowRequest;
 import io.hotpair.engine.kernel.outputs.LinkConfirmation;
 import io.hotpair.transport.message.IngressHandler;
@@ -21,12 +22,14 @@ import org.agrona.concurrent.NanoClock;
 final class ClientAdapter implements IngressHandler {
 
   private final Node node;
+  private final ClientPath path;
   private final UnservedClients unserved;
   private final NanoClock clock;
   private final ObserverIngress inactive;
 
-  ClientAdapter(Node node, UnservedClients unserved, NanoClock clock) {
+  ClientAdapter(Node node, ClientPath path, UnservedClients unserved, NanoClock clock) {
     this.node = node;
+    this.path = path;
     this.unserved = unserved;
     this.clock = clock;
     inactive = new ObserverIngress(node);
@@ -57,7 +60,7 @@ final class ClientAdapter implements IngressHandler {
       return true;
     }
     node.intake().onAddress(sessionId, streamId, channel);
-    return node.ingress().onSessionOpen(sessionId, streamId, channel);
+    return node.ingress().sessions().onSessionOpen(sessionId, streamId, channel);
   }
 
   @Override
@@ -67,7 +70,7 @@ final class ClientAdapter implements IngressHandler {
     }
     // A node that lags or is partitioned may not have the record that opened the session.
     boolean isCurrent = node.sharedRole().isAnswering() && !node.sharedRole().isMemberSilent();
-    if (isCurrent && !isIgnored(sessionId) && !node.ingress().noteAlive(sessionId)) {
+    if (isCurrent && !isIgnored(sessionId) && !node.ingress().sessions().noteAlive(sessionId)) {
       unserved.onEndedSession(sessionId, streamId, channel, clock.nanoTime());
     }
     return true;
@@ -85,10 +88,14 @@ final class ClientAdapter implements IngressHandler {
       }
       // A probe without the number of its client's last answer is an ordinary duplicate.
       if (length == Long.BYTES) {
-        return node.ingress().onProbe(sessionId, buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN));
+        return node.ingress()
+            .operations()
+            .onProbe(path, sessionId, buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN));
       }
     }
-    return node.ingress().onOffer(sessionId, clientSequence, buffer, offset, length);
+    return node.ingress()
+        .operations()
+        .onOffer(path, sessionId, clientSequence, buffer, offset, length);
   }
 
   @Override
@@ -96,7 +103,9 @@ final class ClientAdapter implements IngressHandler {
       long sessionId, long first, int count, DirectBuffer buffer, int offset, int length) {
     return isIgnored(sessionId)
         ? count
-        : node.ingress().onOffers(sessionId, first, count, buffer, offset, length);
+        : node.ingress()
+            .operations()
+            .onOffers(path, sessionId, first, count, buffer, offset, length);
   }
 
   @Override
@@ -116,9 +125,11 @@ final class ClientAdapter implements IngressHandler {
       return true;
     }
     if (atLeast == SEQUENCED) {
-      return node.ingress().onSequencedQuery(sessionId, number, isAgain, buffer, offset, length);
+      return node.ingress()
+          .queries()
+          .onSequencedQuery(sessionId, number, isAgain, buffer, offset, length);
     }
-    node.ingress().onQuery(sessionId, number, atLeast, isAgain, buffer, offset, length);
+    node.ingress().queries().onQuery(sessionId, number, atLeast, isAgain, buffer, offset, length);
     return true;
   }
 
@@ -136,6 +147,7 @@ final class ClientAdapter implements IngressHandler {
   static void pass(Node node, PositionQuery query, boolean isForbidden, DirectBuffer bytes) {
     PositionRequest wanted = new PositionRequest(query.owner(), query.stream(), isForbidden);
     node.ingress()
+        .queries()
         .onLocalQuery(
             query.sessionId(),
             query.number(),
@@ -149,13 +161,14 @@ final class ClientAdapter implements IngressHandler {
 
   @Override
   public boolean onSessionName(long sessionId, DirectBuffer buffer, int offset, int length) {
-    return isIgnored(sessionId) || node.ingress().onSessionName(sessionId, buffer, offset, length);
+    return isIgnored(sessionId)
+        || node.ingress().sessions().onSessionName(sessionId, buffer, offset, length);
   }
 
   @Override
   public boolean onKeepAlive(long sessionId) {
     if (!unserved.isWaiting() && !node.protocol().isInactive()) {
-      node.ingress().onKeepAlive(sessionId);
+      node.ingress().sessions().onKeepAlive(sessionId);
     }
     return true;
   }
@@ -178,7 +191,7 @@ final class ClientAdapter implements IngressHandler {
 
   @Override
   public boolean onSessionClose(long sessionId) {
-    return isIgnored(sessionId) || node.ingress().onSessionClose(sessionId);
+    return isIgnored(sessionId) || node.ingress().sessions().onSessionClose(sessionId);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.adapter;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.PeerHeartbeats;
+import io.hotpair.engine.kernel.node.sessions.ClientPath;
 import io.hotpair.transport.message.IngressHandler;
 import io.hotpair.transport.streams.NodeHandlers;
 import org.agrona.CloseHelper;
@@ -35,12 +36,14 @@ public final class NodeAdapters implements AutoCloseable {
             node, registration.register(), registration::onWelcome, onDivergence, clocks);
     registration.reportSitesWith(clocks);
     unserved = registration.newUnservedClients(output);
-    IngressHandler clients =
-        unserved == null
-            ? new ObserverIngress(node)
-            : new ClientAdapter(node, unserved, clocks.monotonic());
-    peers.passRelayedTo(clients);
-    handlers = new NodeHandlers(peers, peers, peers, clients);
+    peers.passRelayedTo(newClientHandler(ClientPath.RELAYED, clocks));
+    handlers = new NodeHandlers(peers, peers, peers, newClientHandler(ClientPath.DIRECT, clocks));
+  }
+
+  private IngressHandler newClientHandler(ClientPath path, HostClocks clocks) {
+    return unserved == null
+        ? new ObserverIngress(node)
+        : new ClientAdapter(node, path, unserved, clocks.monotonic());
   }
 
   public NodeHandlers handlers() {

@@ -36,7 +36,7 @@ final class ObserverIngress implements IngressHandler {
       return false;
     }
     // All committed records are already in the ring, so they are applied before the query.
-    node.ingress().onQuery(sessionId, number, atLeast, true, buffer, offset, length);
+    node.ingress().queries().onQuery(sessionId, number, atLeast, true, buffer, offset, length);
     return true;
   }
 

@@ -11,9 +11,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Decodes the client frames that a standby has relayed, and passes them to the same handler as
- * frames that arrive directly from clients. The standby has already checked the client's key. Used
- * on the sequencing thread.
+ * Decodes the client frames that a standby has relayed, and passes them to the same kind of handler
+ * as frames that arrive directly from clients. The standby has already checked the client's key.
+ * Used on the sequencing thread.
  */
 final class RelayedIngress {
   private final RelayInbox inbox;

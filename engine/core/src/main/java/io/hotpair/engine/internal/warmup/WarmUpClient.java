@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.warmup;
 
 import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.sessions.ClientPath;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
@@ -51,14 +52,21 @@ final class WarmUpClient {
 
   private int offerPending(int nodeId, Node node, int limit) {
     if (!isOpen) {
-      node.ingress().onSessionOpen(SESSION, 1, "aeron:ipc");
+      node.ingress().sessions().onSessionOpen(SESSION, 1, "aeron:ipc");
       return 1;
     }
     long from = delivered[nodeId];
     long end = Math.min(offered, answered + limit);
     while (delivered[nodeId] < end
         && node.ingress()
-            .onOffer(SESSION, delivered[nodeId] + 1, operation, 0, operation.capacity())) {
+            .operations()
+            .onOffer(
+                ClientPath.DIRECT,
+                SESSION,
+                delivered[nodeId] + 1,
+                operation,
+                0,
+                operation.capacity())) {
       delivered[nodeId]++;
     }
     return (int) (delivered[nodeId] - from);

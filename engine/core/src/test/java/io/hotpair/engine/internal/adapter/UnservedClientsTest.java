@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.node.sessions.ClientPath;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -133,7 +134,7 @@ class UnservedClientsTest {
   void shouldDropOtherClientMessagesWhileItWaits() {
     clients.onDuty(NodeRole.RECOVERING, 8, WHY, 0);
     clients.onDuty(NodeRole.RECOVERING, 8, WHY, SECOND_NS);
-    ClientAdapter adapter = new ClientAdapter(null, clients, System::nanoTime);
+    ClientAdapter adapter = new ClientAdapter(null, ClientPath.DIRECT, clients, System::nanoTime);
     UnsafeBuffer bytes = new UnsafeBuffer(new byte[1]);
 
     assertTrue(adapter.onSessionOpen(5, 1, "client", "mine"));

@@ -32,6 +32,7 @@ import io.hotpair.engine.kernel.node.ports.NodeSettings;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.node.ports.StageTimes;
+import io.hotpair.engine.kernel.node.sessions.ClientPath;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.protocol.Member;
@@ -187,7 +188,7 @@ final class StoredNode implements AutoCloseable {
     pass();
     session++;
     clientSequence = 0;
-    receive(() -> node.ingress().onSessionOpen(session, 7, "aeron:ipc"));
+    receive(() -> node.ingress().sessions().onSessionOpen(session, 7, "aeron:ipc"));
   }
 
   /** Replays the journal as a joining replica, whose primary has the same records. */
@@ -215,7 +216,14 @@ final class StoredNode implements AutoCloseable {
       receive(
           () ->
               node.ingress()
-                  .onOffer(session, ++clientSequence, new UnsafeBuffer(new byte[1]), 0, 1));
+                  .operations()
+                  .onOffer(
+                      ClientPath.DIRECT,
+                      session,
+                      ++clientSequence,
+                      new UnsafeBuffer(new byte[1]),
+                      0,
+                      1));
     }
     return node.applied();
   }

@@ -6,7 +6,7 @@ import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.pipeline.Pipeline;
 import io.hotpair.engine.kernel.node.ports.HostConditions;
 import io.hotpair.engine.kernel.node.sessions.Egress;
-import io.hotpair.engine.kernel.node.sessions.IngressFeed;
+import io.hotpair.engine.kernel.node.sessions.Ingress;
 import java.util.function.IntUnaryOperator;
 
 /**
@@ -17,7 +17,7 @@ public final class Intake {
   private final SharedRole sharedRole;
   private final HostConditions host;
   private final Pipeline pipeline;
-  private final IngressFeed ingress;
+  private final Ingress ingress;
   private final RelayInbox relayInbox;
   private final LinkFeeds links;
   private final Egress egress;
@@ -27,7 +27,7 @@ public final class Intake {
       SharedRole sharedRole,
       HostConditions host,
       Pipeline pipeline,
-      IngressFeed ingress,
+      Ingress ingress,
       RelayInbox relayInbox,
       LinkFeeds links,
       Egress egress) {
@@ -50,14 +50,14 @@ public final class Intake {
    */
   public int poll(IntUnaryOperator clients, int limit) {
     boolean isStopped = host.isIntakeStopped() && protocol.isSequencing();
-    ingress.pauseIntake(isStopped);
-    boolean isTaking = pipeline.isReplayed() && (isStopped || ingress.onDuty());
+    ingress.gate().pause(isStopped);
+    boolean isTaking = pipeline.isReplayed() && (isStopped || ingress.operations().onDuty());
     boolean isFollowing = pipeline.isReplayed() && sharedRole.isConnected();
     int rules = pipeline.rules().inForce().hotpair();
     // Links continue while intake is paused, because a cycle of links would otherwise deadlock.
     int work = links.poll(isFollowing, host.hasSpaceForLinks(), rules);
     work += isTaking && relayInbox.mayPollClients() ? clients.applyAsInt(limit) : 0;
-    ingress.watchBacklog();
+    ingress.sessions().watchBacklog();
     return work;
   }
 
@@ -68,7 +68,7 @@ public final class Intake {
    * @param byNodeId the node whose copy of the latest answer arrived first.
    */
   public void onAnswered(long sessionId, long clientSequence, int byNodeId) {
-    ingress.noteAlive(sessionId);
+    ingress.sessions().noteAlive(sessionId);
     egress.onAnswered(sessionId, clientSequence, byNodeId == protocol.self().nodeId());
   }
 

@@ -31,7 +31,7 @@ import io.hotpair.engine.kernel.node.ring.ProducerQueues;
 import io.hotpair.engine.kernel.node.sessions.ClientRelay;
 import io.hotpair.engine.kernel.node.sessions.Egress;
 import io.hotpair.engine.kernel.node.sessions.InProcessClients;
-import io.hotpair.engine.kernel.node.sessions.IngressFeed;
+import io.hotpair.engine.kernel.node.sessions.Ingress;
 import io.hotpair.engine.kernel.outputs.HeldOutputs;
 import io.hotpair.engine.kernel.outputs.OutputLog;
 import io.hotpair.engine.kernel.outputs.OutputSender;
@@ -81,7 +81,7 @@ public final class Node implements AutoCloseable {
   private final TimerFeed timers;
 
   private final InProcessClients inProcess = new InProcessClients();
-  private final IngressFeed ingress;
+  private final Ingress ingress;
   private final LinkFeeds links;
   private final Egress egress;
   private final Intake intake;
@@ -129,7 +129,7 @@ public final class Node implements AutoCloseable {
     NanoClock clock = ports.clocks().monotonic();
     egress = new Egress(ports.network()::openAnswers, sharedRole, host, inProcess, settings, clock);
     ingress =
-        new IngressFeed(
+        Ingress.create(
             ring,
             protocol,
             inProcess::isLive,
@@ -139,8 +139,7 @@ public final class Node implements AutoCloseable {
             egress,
             settings,
             ports);
-    relayInbox =
-        new RelayInbox(ring, protocol, ingress, host, settings.sessionTimeoutNs(), ports);
+    relayInbox = new RelayInbox(ring, protocol, ingress, host, settings.sessionTimeoutNs(), ports);
 
     int window = settings.configuration().sessionWindow();
     ReplicatedState state = new ReplicatedState(service, egress, window, capacities);
@@ -162,12 +161,12 @@ public final class Node implements AutoCloseable {
     DigestComparison comparison =
         new DigestComparison(applyStage.digests(), protocol, state.lossEpoch(), ports.events());
 
-    role = new RolePublisher(protocol, sharedRole, ingress, pipeline, applyStage, ports);
+    role = new RolePublisher(protocol, sharedRole, ingress.sessions(), pipeline, applyStage, ports);
     views =
         new ViewChange(
             protocol,
             pipeline,
-            ingress,
+            ingress.operations(),
             role,
             settings.durability(),
             new SwitchoverDelay(nodeSettings.protocol().timeouts()),
@@ -326,7 +325,7 @@ public final class Node implements AutoCloseable {
    * caller may idle.
    */
   public int onDuty(long nowNs) {
-    ingress.onTime(nowNs);
+    ingress.sessions().onTime(nowNs);
     pipeline.onTime(nowNs);
     int work = views.onDuty(nowNs) + pipeline.replay();
     work += pipeline.isReplayed() ? producers.poll() : 0;
@@ -370,9 +369,9 @@ public final class Node implements AutoCloseable {
       nextExpiryNs = nowNs + EXPIRY_INTERVAL_NS;
       isTimeKnown = true;
       if (host.isIntakeStopped()) {
-        ingress.onIntakePaused();
+        ingress.sessions().onIntakePaused();
       } else {
-        ingress.expireSessions();
+        ingress.sessions().expireSessions();
       }
       sessions = ring.clientSequences().remoteSessions();
     }
@@ -434,8 +433,8 @@ public final class Node implements AutoCloseable {
     return !sharedRole.isAnswering() || catchUp.isServingJoiner();
   }
 
-  /** Returns the handler for client messages. Use it only within {@link Intake#poll}. */
-  public IngressFeed ingress() {
+  /** Returns the handlers for client messages. Use them only within {@link Intake#poll}. */
+  public Ingress ingress() {
     return ingress;
   }
 

@@ -11,7 +11,10 @@ import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.RelayOutput;
 import io.hotpair.engine.kernel.node.ring.ClientSequences;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
-import io.hotpair.engine.kernel.node.sessions.IngressFeed;
+import io.hotpair.engine.kernel.node.sessions.ClientPath;
+import io.hotpair.engine.kernel.node.sessions.Ingress;
+import io.hotpair.engine.kernel.node.sessions.OperationFeed;
+import io.hotpair.engine.kernel.node.sessions.SessionFeed;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.Session;
 import java.util.function.BooleanSupplier;
@@ -25,7 +28,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  * do not reach the primary directly.
  *
  * <p>Direct messages do not pass through this class. They are detected by a change in {@link
- * IngressFeed#receivedAtNs}.
+ * SessionFeed#receivedAtNs}.
  *
  * <p>All methods except {@link #report} run on the sequencing thread.
  */
@@ -46,7 +49,8 @@ public final class RelayInbox {
   private final Limit perCycle;
   private final ReplicaProtocol protocol;
   private final ClientSequences sequences;
-  private final IngressFeed ingress;
+  private final OperationFeed operations;
+  private final SessionFeed sessions;
   private final OperationRing ring;
   private final HostConditions host;
   private final RelayOutput output;
@@ -79,7 +83,7 @@ public final class RelayInbox {
   private static final class Route {
     private int standbyId;
 
-    /** The value of {@link IngressFeed#receivedAtNs} after the session's last relayed message. */
+    /** The value of {@link SessionFeed#receivedAtNs} after the session's last relayed message. */
     private long relayedAtNs;
 
     /** The time since which only relayed messages have arrived. */
@@ -97,13 +101,14 @@ public final class RelayInbox {
   RelayInbox(
       OperationRing ring,
       ReplicaProtocol protocol,
-      IngressFeed ingress,
+      Ingress ingress,
       HostConditions host,
       long sessionTimeoutNs,
       NodePorts ports) {
     this.ring = ring;
     this.protocol = protocol;
-    this.ingress = ingress;
+    operations = ingress.operations();
+    sessions = ingress.sessions();
     this.host = host;
     nodeId = protocol.self().nodeId();
     sequences = ring.clientSequences();
@@ -117,15 +122,15 @@ public final class RelayInbox {
   /**
    * Handles a client message that a standby has relayed.
    *
-   * @param delivery an action that passes the message to {@link IngressFeed}, and returns false if
-   *     there is no room.
+   * @param delivery an action that passes the message to the {@link Ingress} with {@link
+   *     ClientPath#RELAYED}, and returns false if there is no room.
    * @return false if the caller must retry with the same message.
    */
   public boolean onRelayed(int standbyId, long sessionId, BooleanSupplier delivery) {
     if (protocol.role() != NodeRole.PRIMARY || host.isIntakeStopped()) {
       return true; // the client retransmits
     }
-    if (!ingress.isReadyForRelayed() || perCycle.isReachedBy(takenInCycle)) {
+    if (!operations.isReadyForRelayed() || perCycle.isReachedBy(takenInCycle)) {
       return false;
     }
     // Relayed messages are polled first. Half of the free slots is left for the other clients.
@@ -135,8 +140,8 @@ public final class RelayInbox {
       return false;
     }
     long lastBefore = sequences.last(sessionId);
-    long receivedBeforeNs = ingress.receivedAtNs(sessionId);
-    boolean isTaken = ingress.takeRelayed(delivery);
+    long receivedBeforeNs = sessions.receivedAtNs(sessionId);
+    boolean isTaken = delivery.getAsBoolean();
     takenInCycle++;
     // A duplicate needs no slot, and must not use up the relay's turn.
     long left = ring.freeForClients();
@@ -181,7 +186,7 @@ public final class RelayInbox {
       route = new Route();
       routes.put(sessionId, route);
     }
-    route.relayedAtNs = ingress.receivedAtNs(sessionId);
+    route.relayedAtNs = sessions.receivedAtNs(sessionId);
     if (isDirect) {
       route.standbyId = standbyId;
       route.onlyRelayedSinceNs = route.relayedAtNs;
@@ -214,7 +219,7 @@ public final class RelayInbox {
    * no pending messages.
    */
   private void requestIfSilent(long sessionId) {
-    if (SessionIds.isRemote(sessionId) && nowNs - ingress.receivedAtNs(sessionId) >= silenceNs) {
+    if (SessionIds.isRemote(sessionId) && nowNs - sessions.receivedAtNs(sessionId) >= silenceNs) {
       output.requestRelay(sessionId, true);
     }
   }
@@ -236,13 +241,13 @@ public final class RelayInbox {
     if (clients == 0) {
       broken = Broken.NONE;
     } else if ((clients != broken.clients() || example != broken.sessionId())
-        && !ingress.wasFullWithin(BROKEN_AFTER_NS)) {
+        && !sessions.wasFullWithin(BROKEN_AFTER_NS)) {
       broken = new Broken(clients, example, routes.get(example).standbyId);
     }
   }
 
   private boolean isBroken(long sessionId, Route route) {
-    return route.relayedAtNs == ingress.receivedAtNs(sessionId)
+    return route.relayedAtNs == sessions.receivedAtNs(sessionId)
         && route.relayedAtNs - route.onlyRelayedSinceNs >= BROKEN_AFTER_NS
         && nowNs - route.relayedAtNs < MAX_SILENCE_NS;
   }

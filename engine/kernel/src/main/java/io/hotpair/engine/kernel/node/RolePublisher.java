@@ -8,7 +8,7 @@ import io.hotpair.engine.kernel.node.pipeline.ApplyStage;
 import io.hotpair.engine.kernel.node.pipeline.Pipeline;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
-import io.hotpair.engine.kernel.node.sessions.IngressFeed;
+import io.hotpair.engine.kernel.node.sessions.SessionFeed;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.Journal;
 
@@ -22,7 +22,7 @@ final class RolePublisher {
   private final ReplicaProtocol protocol;
   private final NodeEvents events;
   private final SharedRole sharedRole;
-  private final IngressFeed ingress;
+  private final SessionFeed sessions;
   private final ApplyStage applyStage;
   private long sequencingEpoch;
   private long lastSequenceAtChange;
@@ -32,13 +32,13 @@ final class RolePublisher {
   RolePublisher(
       ReplicaProtocol protocol,
       SharedRole sharedRole,
-      IngressFeed ingress,
+      SessionFeed sessions,
       Pipeline pipeline,
       ApplyStage applyStage,
       NodePorts ports) {
     this.protocol = protocol;
     this.sharedRole = sharedRole;
-    this.ingress = ingress;
+    this.sessions = sessions;
     this.pipeline = pipeline;
     this.applyStage = applyStage;
     journal = ports.journal();
@@ -66,7 +66,7 @@ final class RolePublisher {
         || isConnected != sharedRole.isConnected()
         || isAnswering != sharedRole.isAnswering()) {
       if (epoch != 0 && epoch != sequencingEpoch) {
-        ingress.onPromoted();
+        sessions.onPromoted();
         events.onSequencing(epoch, journal.epochs().lastSequence());
       }
       sequencingEpoch = epoch;

@@ -11,7 +11,7 @@ import io.hotpair.engine.kernel.node.pipeline.Pipeline;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
-import io.hotpair.engine.kernel.node.sessions.IngressFeed;
+import io.hotpair.engine.kernel.node.sessions.OperationFeed;
 import io.hotpair.engine.kernel.state.LossEpoch;
 import io.hotpair.engine.kernel.state.LossField;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
@@ -42,7 +42,7 @@ final class ViewChange {
   private final PeerOutput output;
   private final NodeEvents events;
   private final NanoClock nanoClock;
-  private final IngressFeed ingress;
+  private final OperationFeed operations;
   private final Durability durability;
   private final RolePublisher role;
   private final SwitchoverDelay switchoverDelay;
@@ -53,7 +53,7 @@ final class ViewChange {
   ViewChange(
       ReplicaProtocol protocol,
       Pipeline pipeline,
-      IngressFeed ingress,
+      OperationFeed operations,
       RolePublisher role,
       Durability durability,
       SwitchoverDelay switchoverDelay,
@@ -62,7 +62,7 @@ final class ViewChange {
       NodePorts ports) {
     this.protocol = protocol;
     this.pipeline = pipeline;
-    this.ingress = ingress;
+    this.operations = operations;
     this.role = role;
     this.durability = durability;
     this.switchoverDelay = switchoverDelay;
@@ -137,7 +137,7 @@ final class ViewChange {
 
     // Clients are waiting: send the EpochStart record and their pending operations in one datagram.
     if (pipeline.isReplayed()) {
-      ingress.sequencePending();
+      operations.sequencePending();
     }
     pipeline.journalAll();
     pipeline.replicateAll();

@@ -6,7 +6,7 @@
  * <pre>
  *  feeds (publish slots)                 stages (each follows the previous one)
  *
- *  primary:  IngressFeed, LinkFeed ┐
+ *  primary:  Ingress, LinkFeed     ┐
  *            ProducerQueues        │
  *  standby:  RecordFeed            ├─▶ ring ─▶ JournalStage ─▶ ReplicateStage
  *  restart:  ReplayFeed           ─┘                │

@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the outbox against a fake primary. Like {@code IngressFeed}, the fake accepts operations
+ * Tests the outbox against a fake primary. Like {@code OperationFeed}, the fake accepts operations
  * only in order, and answers after a delay. One turn is 100 microseconds.
  */
 class OutboxTest implements Outbox.Sender, SessionListener {

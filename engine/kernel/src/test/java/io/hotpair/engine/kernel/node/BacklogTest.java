@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.node.sessions.ClientPath;
 import io.hotpair.journal.sbe.RecordKind;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,7 +46,9 @@ class BacklogTest {
   private void fill() {
     primary.hear(
         ingress -> {
-          while (ingress.onOffer(BUSY, offered + 1, OPERATION, 0, OPERATION.capacity())) {
+          while (ingress
+              .operations()
+              .onOffer(ClientPath.DIRECT, BUSY, offered + 1, OPERATION, 0, OPERATION.capacity())) {
             offered++;
           }
         });
@@ -59,7 +62,8 @@ class BacklogTest {
   }
 
   private void query(long sessionId, long number, boolean isAgain) {
-    primary.hear(ingress -> ingress.onQuery(sessionId, number, 0, isAgain, OPERATION, 0, 0));
+    primary.hear(
+        ingress -> ingress.queries().onQuery(sessionId, number, 0, isAgain, OPERATION, 0, 0));
   }
 
   private long count(String beginning) {
@@ -99,7 +103,8 @@ class BacklogTest {
   void shouldSequenceOneCopyOfALinearizableQuery() {
     for (int round = 0; round < 50; round++) {
       boolean isAgain = round > 0;
-      primary.hear(ingress -> ingress.onSequencedQuery(OTHER, 1, isAgain, OPERATION, 0, 0));
+      primary.hear(
+          ingress -> ingress.queries().onSequencedQuery(OTHER, 1, isAgain, OPERATION, 0, 0));
     }
     drain();
 
@@ -156,7 +161,7 @@ class BacklogTest {
   void shouldSendWhatAFullStreamHasRefusedWithoutAnotherRequest() {
     primary.areClientsFull = true;
     query(OTHER, 1, false);
-    primary.hear(ingress -> ingress.onSessionClose(BUSY));
+    primary.hear(ingress -> ingress.sessions().onSessionClose(BUSY));
     drain();
     query(OTHER, 1, true);
     drain();

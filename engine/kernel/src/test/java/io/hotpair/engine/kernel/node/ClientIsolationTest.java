@@ -70,7 +70,7 @@ class ClientIsolationTest {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.open(5);
       primary.offer(5, 1, SHORT);
-      primary.hear(ingress -> ingress.onSessionClose(5));
+      primary.hear(ingress -> ingress.sessions().onSessionClose(5));
       primary.open(5);
       primary.offer(5, 1, SHORT);
       primary.pass(LonePrimary.TURN_NS);
@@ -96,7 +96,7 @@ class ClientIsolationTest {
         primary.pass(LonePrimary.TURN_NS);
       }
       assertEquals("SESSION_REFUSED 5.0", primary.sent.get(LonePrimary.MAX_SESSIONS));
-      primary.hear(ingress -> ingress.onSessionClose(1));
+      primary.hear(ingress -> ingress.sessions().onSessionClose(1));
       primary.open(6);
       primary.pass(LonePrimary.TURN_NS);
       assertTrue(primary.sent.contains("SESSION_OPENED 6.0"), primary.sent.toString());
@@ -110,7 +110,7 @@ class ClientIsolationTest {
       primary.pass(LonePrimary.TURN_NS);
       primary.node.host().limitClients(() -> "no files");
       primary.open(5);
-      primary.hear(ingress -> ingress.onSessionOpen(6, 1, "another address"));
+      primary.hear(ingress -> ingress.sessions().onSessionOpen(6, 1, "another address"));
       primary.offer(5, 1, SHORT);
       primary.pass(LonePrimary.TURN_NS);
       assertEquals(
@@ -177,7 +177,7 @@ class ClientIsolationTest {
       // In-process sessions that are still in use stay open, however long they are idle.
       for (int i = 0; i < 4; i++) {
         primary.pass(LonePrimary.SESSION_TIMEOUT_NS);
-        primary.hear(ingress -> ingress.onKeepAlive(5));
+        primary.hear(ingress -> ingress.sessions().onKeepAlive(5));
       }
       assertEquals(many / 2, service.count("close -"));
       unclosed.forEach(ClientIsolationTest::offer);

@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.node.sessions.ClientPath;
 import io.hotpair.engine.protocol.Member;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -60,8 +61,16 @@ class InsideARunTest {
         ingress ->
             assertEquals(
                 count,
-                ingress.onOffers(
-                    SESSION, first, count, new UnsafeBuffer(batch), 0, batch.capacity())));
+                ingress
+                    .operations()
+                    .onOffers(
+                        ClientPath.DIRECT,
+                        SESSION,
+                        first,
+                        count,
+                        new UnsafeBuffer(batch),
+                        0,
+                        batch.capacity())));
     primary.pass(LonePrimary.TURN_NS);
   }
 

@@ -17,7 +17,8 @@ import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.node.ports.StageTimes;
-import io.hotpair.engine.kernel.node.sessions.IngressFeed;
+import io.hotpair.engine.kernel.node.sessions.ClientPath;
+import io.hotpair.engine.kernel.node.sessions.Ingress;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -385,7 +386,7 @@ public final class LonePrimary implements AutoCloseable {
   }
 
   /** Delivers a client message. */
-  public void hear(Consumer<IngressFeed> message) {
+  public void hear(Consumer<Ingress> message) {
     node.intake()
         .poll(
             limit -> {
@@ -396,11 +397,21 @@ public final class LonePrimary implements AutoCloseable {
   }
 
   public void open(long sessionId) {
-    hear(ingress -> ingress.onSessionOpen(sessionId, 7, "aeron:ipc"));
+    hear(ingress -> ingress.sessions().onSessionOpen(sessionId, 7, "aeron:ipc"));
   }
 
   public void offer(long sessionId, long clientSequence, DirectBuffer operation) {
-    hear(ingress -> ingress.onOffer(sessionId, clientSequence, operation, 0, operation.capacity()));
+    hear(
+        ingress ->
+            ingress
+                .operations()
+                .onOffer(
+                    ClientPath.DIRECT,
+                    sessionId,
+                    clientSequence,
+                    operation,
+                    0,
+                    operation.capacity()));
   }
 
   /** Advances time over four duty cycles. */

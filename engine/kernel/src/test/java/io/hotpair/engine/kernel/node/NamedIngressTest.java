@@ -206,7 +206,7 @@ class NamedIngressTest implements InProcessAnswers {
       primary.open(5);
       for (int step = 0; step < 5; step++) {
         primary.hear(OTHER, RulesFeature.SESSIONS_HAVE_NAMES.since() - 1);
-        primary.hear(feed -> feed.onSessionName(5, request, 0, request.capacity()));
+        primary.hear(feed -> feed.sessions().onSessionName(5, request, 0, request.capacity()));
         assertEquals(InProcessIngress.BACK_PRESSURED, ingress.tryOpen());
         primary.pass(4 * LonePrimary.TURN_NS);
       }

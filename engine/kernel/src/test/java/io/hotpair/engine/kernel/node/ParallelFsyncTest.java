@@ -16,6 +16,7 @@ import io.hotpair.engine.kernel.node.ports.NodeSettings;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.engine.kernel.node.sessions.ClientPath;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.protocol.Member;
@@ -192,7 +193,7 @@ class ParallelFsyncTest {
     View view = new View(1, 1, 0, List.of(new Member(0, 1), new Member(1, 1)));
     peers.forEach(peer -> peer.node.onView(view));
     settle();
-    peers.get(0).node.ingress().onSessionOpen(SESSION, 7, RelayPair.CHANNEL);
+    peers.get(0).node.ingress().sessions().onSessionOpen(SESSION, 7, RelayPair.CHANNEL);
     settle();
     events.clear();
   }
@@ -205,7 +206,12 @@ class ParallelFsyncTest {
 
   private int offer(long number) {
     UnsafeBuffer operation = ScriptedService.operation(0, 0);
-    peers.get(0).node.ingress().onOffer(SESSION, number, operation, 0, operation.capacity());
+    peers
+        .get(0)
+        .node
+        .ingress()
+        .operations()
+        .onOffer(ClientPath.DIRECT, SESSION, number, operation, 0, operation.capacity());
     return peers.get(0).cycle();
   }
 

@@ -80,12 +80,12 @@ class QueryHandlerTest {
 
   private static void name(LonePrimary primary, NameAction action) {
     DirectBuffer request = new NameRequest(action, "alice", 0, 5, 0).encode();
-    primary.hear(ingress -> ingress.onSessionName(5, request, 0, request.capacity()));
+    primary.hear(ingress -> ingress.sessions().onSessionName(5, request, 0, request.capacity()));
     primary.pass(LonePrimary.TURN_NS);
   }
 
   private static void ask(LonePrimary primary, long number, long atLeast) {
-    primary.hear(ingress -> ingress.onQuery(5, number, atLeast, true, QUERY, 0, 3));
+    primary.hear(ingress -> ingress.queries().onQuery(5, number, atLeast, true, QUERY, 0, 3));
     primary.pass(LonePrimary.TURN_NS);
   }
 }

@@ -14,7 +14,8 @@ import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.node.ports.StageTimes;
-import io.hotpair.engine.kernel.node.sessions.IngressFeed;
+import io.hotpair.engine.kernel.node.sessions.ClientPath;
+import io.hotpair.engine.kernel.node.sessions.Ingress;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.kernel.state.ReplicatedState;
@@ -184,25 +185,32 @@ public final class RelayPair implements AutoCloseable {
   }
 
   private BooleanSupplier delivery(String message, Object... parts) {
-    IngressFeed ingress = primary.ingress();
+    Ingress ingress = primary.ingress();
     long id = (long) parts[0];
     UnsafeBuffer bytes = parts.length == 5 ? copy(parts, 2) : null;
     return switch (message) {
       case "relayOperation" ->
-          () -> ingress.onOffer(id, (long) parts[1], bytes, 0, bytes.capacity());
+          () ->
+              ingress
+                  .operations()
+                  .onOffer(ClientPath.RELAYED, id, (long) parts[1], bytes, 0, bytes.capacity());
       case "relayQuery" ->
-          () -> ingress.onSequencedQuery(id, (long) parts[1], true, bytes, 0, bytes.capacity());
-      case "relaySessionOpen" -> () -> ingress.onSessionOpen(id, (int) parts[1], (String) parts[2]);
+          () ->
+              ingress
+                  .queries()
+                  .onSequencedQuery(id, (long) parts[1], true, bytes, 0, bytes.capacity());
+      case "relaySessionOpen" ->
+          () -> ingress.sessions().onSessionOpen(id, (int) parts[1], (String) parts[2]);
       case "relaySessionName" -> {
         UnsafeBuffer request = copy(parts, 1);
-        yield () -> ingress.onSessionName(id, request, 0, request.capacity());
+        yield () -> ingress.sessions().onSessionName(id, request, 0, request.capacity());
       }
       case "relayKeepAlive" ->
           () -> {
-            ingress.onKeepAlive(id);
+            ingress.sessions().onKeepAlive(id);
             return true;
           };
-      case "relaySessionClose" -> () -> ingress.onSessionClose(id);
+      case "relaySessionClose" -> () -> ingress.sessions().onSessionClose(id);
       default -> throw new AssertionError(message);
     };
   }
@@ -227,7 +235,7 @@ public final class RelayPair implements AutoCloseable {
   }
 
   /** A client sends a message to both nodes. */
-  public void send(Consumer<IngressFeed> message) {
+  public void send(Consumer<Ingress> message) {
     if (!isCut) {
       message.accept(primary.ingress());
     }
@@ -235,18 +243,28 @@ public final class RelayPair implements AutoCloseable {
   }
 
   public void open(long sessionId) {
-    send(ingress -> ingress.onSessionOpen(sessionId, 7, CHANNEL));
+    send(ingress -> ingress.sessions().onSessionOpen(sessionId, 7, CHANNEL));
   }
 
   public void openName(long sessionId, String name, long generation) {
     DirectBuffer request =
         new NameRequest(NameAction.OPEN, name, generation, sessionId, 0).encode();
-    send(ingress -> ingress.onSessionName(sessionId, request, 0, request.capacity()));
+    send(ingress -> ingress.sessions().onSessionName(sessionId, request, 0, request.capacity()));
   }
 
   public void offer(long sessionId, long clientSequence) {
     UnsafeBuffer operation = ScriptedService.operation(0, 0);
-    send(ingress -> ingress.onOffer(sessionId, clientSequence, operation, 0, operation.capacity()));
+    send(
+        ingress ->
+            ingress
+                .operations()
+                .onOffer(
+                    ClientPath.DIRECT,
+                    sessionId,
+                    clientSequence,
+                    operation,
+                    0,
+                    operation.capacity()));
   }
 
   public void pass(long ns) {

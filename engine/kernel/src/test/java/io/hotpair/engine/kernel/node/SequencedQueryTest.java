@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
-import io.hotpair.engine.kernel.node.sessions.IngressFeed;
+import io.hotpair.engine.kernel.node.sessions.Ingress;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.sbe.RecordKind;
@@ -28,7 +28,7 @@ class SequencedQueryTest {
   private final ScriptedService service = new ScriptedService();
 
   private static void ask(LonePrimary primary, long number) {
-    primary.hear(ingress -> ingress.onSequencedQuery(5, number, true, QUERY, 0, 3));
+    primary.hear(ingress -> ingress.queries().onSequencedQuery(5, number, true, QUERY, 0, 3));
     primary.pass(LonePrimary.TURN_NS);
   }
 
@@ -72,10 +72,10 @@ class SequencedQueryTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void shouldRunOnceForAllWaitingCopiesAndAgainForALaterCopy(boolean isSequenced) {
-    Consumer<IngressFeed> copy =
+    Consumer<Ingress> copy =
         isSequenced
-            ? ingress -> ingress.onSequencedQuery(5, 1, true, QUERY, 0, 3)
-            : ingress -> ingress.onQuery(5, 1, 0, true, QUERY, 0, 3);
+            ? ingress -> ingress.queries().onSequencedQuery(5, 1, true, QUERY, 0, 3)
+            : ingress -> ingress.queries().onQuery(5, 1, 0, true, QUERY, 0, 3);
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.open(5);
       primary.pass(LonePrimary.TURN_NS);
@@ -112,7 +112,7 @@ class SequencedQueryTest {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.open(5);
       primary.pass(LonePrimary.TURN_NS);
-      primary.hear(ingress -> ingress.onQuery(5, 1, 1L << 52, false, QUERY, 0, 3));
+      primary.hear(ingress -> ingress.queries().onQuery(5, 1, 1L << 52, false, QUERY, 0, 3));
       primary.pass(LonePrimary.TURN_NS);
       assertEquals(List.of("SESSION_OPENED 5.0", "QUERY_ANSWERED 5.1"), primary.sent);
       assertEquals(1, Collections.frequency(primary.kinds(), RecordKind.QUERY));

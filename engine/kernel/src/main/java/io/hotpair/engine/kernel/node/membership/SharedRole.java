@@ -4,9 +4,9 @@ import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.protocol.View;
 
 /**
- * Exposes this node's role and progress to other threads. The sequencing thread writes them. A value may be
- * stale as soon as it is read. If a producer queues a record based on a stale role, the journal
- * stage drops that record.
+ * Exposes this node's role and progress to other threads. The sequencing thread writes them. A
+ * value may be stale as soon as it is read. If a producer queues a record based on a stale role,
+ * the journal stage drops that record.
  */
 public final class SharedRole {
   private volatile NodeRole role = NodeRole.RECOVERING;

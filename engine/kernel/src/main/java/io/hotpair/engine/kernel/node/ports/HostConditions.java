@@ -43,8 +43,8 @@ public final class HostConditions {
   /**
    * Sets the check for whether new clients must be refused.
    *
-   * @param reason a supplier of the reason for the refusal, including the remedy. It returns null if
-   *     there is room for another client.
+   * @param reason a supplier of the reason for the refusal, including the remedy. It returns null
+   *     if there is room for another client.
    */
   public void limitClients(Supplier<String> reason) {
     clientRefusalReason = reason;

@@ -23,7 +23,8 @@ final class AnswerAddresses {
   }
 
   private void count(int streamId, String channel, int change) {
-    sessionsAt.merge(key(streamId, channel), change, (count, more) -> count + more == 0 ? null : count + more);
+    sessionsAt.merge(
+        key(streamId, channel), change, (count, more) -> count + more == 0 ? null : count + more);
   }
 
   private static String key(int streamId, String channel) {

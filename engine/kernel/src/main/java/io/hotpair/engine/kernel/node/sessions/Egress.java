@@ -73,8 +73,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
         3 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMicros(settings.waits().secondAnswerNs()));
     notifier = new ClientNotifier(opener, host, capacities.get(Capacity.NOTIFIED_CLIENTS));
     stated = new StatedAddresses(capacities.get(Capacity.STATED_ADDRESSES));
-    refused =
-        new RefusedClients(opener, host, clock, capacities.get(Capacity.REFUSED_CLIENTS));
+    refused = new RefusedClients(opener, host, clock, capacities.get(Capacity.REFUSED_CLIENTS));
     delayedAnswers =
         new DelayedAnswers(
             egresses,

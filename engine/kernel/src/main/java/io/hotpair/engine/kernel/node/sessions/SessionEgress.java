@@ -372,7 +372,8 @@ final class SessionEgress extends SendQueue.Sender {
   private int sendBacklog() {
     int count = 0;
     if (isOpenedDue) {
-      if (needsRetry(send(Status.SESSION_OPENED, 0, 0, configuration(), configuration.capacity()))) {
+      if (needsRetry(
+          send(Status.SESSION_OPENED, 0, 0, configuration(), configuration.capacity()))) {
         return count;
       }
       isOpenedDue = false;

@@ -99,7 +99,7 @@ class JournalStageTest {
       primary.open(5);
       primary.pass(LonePrimary.TURN_NS);
       primary.offer(5, 1, OPERATION);
-      primary.hear(ingress -> ingress.onSessionClose(5));
+      primary.hear(ingress -> ingress.sessions().onSessionClose(5));
       primary.pass(LonePrimary.TURN_NS);
 
       assertEquals(List.of("open 5", "operation 5.1", "close 5"), service.told);

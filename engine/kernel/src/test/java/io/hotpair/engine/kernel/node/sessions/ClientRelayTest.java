@@ -53,13 +53,13 @@ class ClientRelayTest {
 
   private void keepAliveFor(long ns) {
     for (long left = ns; left > 0; left -= 500 * MS) {
-      pair.send(ingress -> ingress.onKeepAlive(1));
+      pair.send(ingress -> ingress.sessions().onKeepAlive(1));
       pair.pass(500 * MS);
     }
   }
 
   private void query(long number) {
-    pair.send(ingress -> ingress.onSequencedQuery(1, number, false, QUERY, 0, 1));
+    pair.send(ingress -> ingress.queries().onSequencedQuery(1, number, false, QUERY, 0, 1));
   }
 
   @Test
@@ -70,7 +70,7 @@ class ClientRelayTest {
       pair.step();
     }
     keepAliveFor(2 * RelayPair.SESSION_TIMEOUT_NS);
-    pair.send(ingress -> ingress.onSessionClose(1));
+    pair.send(ingress -> ingress.sessions().onSessionClose(1));
     pair.pass(2 * DELAY_NS);
 
     assertAnswered("OK 1.100");
@@ -161,7 +161,7 @@ class ClientRelayTest {
     pair.pass(HOPS_NS);
     int relayed = pair.relayed;
     UnsafeBuffer huge = new UnsafeBuffer(new byte[128 << 10]);
-    pair.send(ingress -> ingress.onSessionName(2, huge, 0, huge.capacity()));
+    pair.send(ingress -> ingress.sessions().onSessionName(2, huge, 0, huge.capacity()));
     assertEquals(relayed, pair.relayed);
 
     pair.openName(2, "gateway", 0);
@@ -187,8 +187,10 @@ class ClientRelayTest {
   @ValueSource(booleans = {true, false})
   void shouldShareAFullRingWithDirectClients(boolean isFreedBeforeTheRelayIsPolled) {
     Node primary = pair.primary;
-    BooleanSupplier query = () -> primary.ingress().onSequencedQuery(1, 1, false, QUERY, 0, 1);
-    BooleanSupplier duplicate = () -> primary.ingress().onOffer(1, 0, QUERY, 0, 1);
+    BooleanSupplier query =
+        () -> primary.ingress().queries().onSequencedQuery(1, 1, false, QUERY, 0, 1);
+    BooleanSupplier duplicate =
+        () -> primary.ingress().operations().onOffer(ClientPath.RELAYED, 1, 0, QUERY, 0, 1);
     while (query.getAsBoolean()) {
       primary.onDuty(pair.nowNs);
     }
@@ -214,12 +216,13 @@ class ClientRelayTest {
 
   @Test
   void shouldNotHoldUpClientsWithARepeatedQueryWhileTheRingIsFull() {
-    IngressFeed ingress = pair.primary.ingress();
-    while (ingress.onSequencedQuery(1, 1, false, QUERY, 0, 1)) {
+    Ingress ingress = pair.primary.ingress();
+    while (ingress.queries().onSequencedQuery(1, 1, false, QUERY, 0, 1)) {
       pair.primary.onDuty(pair.nowNs);
     }
 
-    assertTrue(ingress.onSequencedQuery(1, 1, true, QUERY, 0, 1), "the repeat is dropped");
+    assertTrue(
+        ingress.queries().onSequencedQuery(1, 1, true, QUERY, 0, 1), "the repeat is dropped");
   }
 
   private void freeOneSlot() {
@@ -240,7 +243,7 @@ class ClientRelayTest {
     assertNull(pair.notice);
     assertEquals(0, pair.standby.relay().size());
     assertEquals(0, pair.primary.relayInbox().size());
-    assertEquals(Long.MIN_VALUE, pair.standby.ingress().receivedAtNs(1));
+    assertEquals(Long.MIN_VALUE, pair.standby.ingress().sessions().receivedAtNs(1));
   }
 
   @Test
@@ -257,7 +260,7 @@ class ClientRelayTest {
   void shouldCloseASessionAfterItsLastOperation() {
     pair.isCut = true;
     pair.offer(1, 1);
-    pair.send(ingress -> ingress.onSessionClose(1));
+    pair.send(ingress -> ingress.sessions().onSessionClose(1));
     pair.pass(DELAY_NS + HOPS_NS);
 
     assertEquals(List.of("open 1", "operation 1.1", "close 1"), pair.service.told);
@@ -351,7 +354,11 @@ class ClientRelayTest {
     UnsafeBuffer operation = ScriptedService.operation(0, 0);
     for (int i = 1; i <= 10; i++) {
       pair.step();
-      assertTrue(pair.primary.ingress().onOffer(2, i, operation, 0, operation.capacity()));
+      assertTrue(
+          pair.primary
+              .ingress()
+              .operations()
+              .onOffer(ClientPath.DIRECT, 2, i, operation, 0, operation.capacity()));
     }
     assertTrue(pair.service.count("operation 1.") < flood);
     pair.pass(200 * MS);
@@ -393,7 +400,9 @@ class ClientRelayTest {
     pair.isCut = true;
     pair.standby.relay().onRequest(0, 1, true);
     UnsafeBuffer batch = ClientBatch.encode(1, 8, 8, 8);
-    pair.send(ingress -> ingress.onOffers(1, 1, 3, batch, 0, batch.capacity()));
+    pair.send(
+        ingress ->
+            ingress.operations().onOffers(ClientPath.DIRECT, 1, 1, 3, batch, 0, batch.capacity()));
 
     assertEquals(3, pair.relayed);
   }

@@ -56,7 +56,7 @@ class DelayedAnswersTest {
   }
 
   private void open(long sessionId, String channel) {
-    primary.hear(ingress -> ingress.onSessionOpen(sessionId, 7, channel));
+    primary.hear(ingress -> ingress.sessions().onSessionOpen(sessionId, 7, channel));
     primary.pass(LonePrimary.TURN_NS);
     commit();
     primary.sent.clear();

@@ -38,7 +38,8 @@ class RingIngressRaceTest {
     }
 
     InProcessIngress open(long sessionId) {
-      return new RingIngress(ring, producers, role, new HostConditions(), clients, sessionId, this, () -> {});
+      return new RingIngress(
+          ring, producers, role, new HostConditions(), clients, sessionId, this, () -> {});
     }
 
     @Override

@@ -67,14 +67,14 @@ class SessionEndTest {
   }
 
   private void probe(long answered) {
-    primary.hear(ingress -> ingress.onProbe(SESSION, answered));
+    primary.hear(ingress -> ingress.operations().onProbe(ClientPath.DIRECT, SESSION, answered));
     primary.pass(LonePrimary.TURN_NS);
   }
 
   @Test
   void shouldTellAClosureFromATimeout() {
     primary.open(SESSION + 1);
-    primary.hear(ingress -> ingress.onSessionClose(SESSION));
+    primary.hear(ingress -> ingress.sessions().onSessionClose(SESSION));
     primary.pass(TimeUnit.MINUTES.toNanos(1));
     primary.pass(LonePrimary.TURN_NS);
     assertEquals(List.of(CloseReason.CLIENT, CloseReason.TIMEOUT), reasons);

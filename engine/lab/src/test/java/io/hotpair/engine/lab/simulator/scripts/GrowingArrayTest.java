@@ -41,8 +41,8 @@ class GrowingArrayTest implements BugInjector {
   @Override
   public void beforeStep(SimNode node) {
     try {
-      Object ingress = node.pipeline().ingress();
-      Object table = field(ingress, "waiting").get(ingress);
+      Object feed = node.pipeline().ingress().operations();
+      Object table = field(feed, "waiting").get(feed);
       Field positions = field(table, "positions");
       long[] array = (long[]) positions.get(table);
       if (node.pipeline().applied() >= GROWS_AT_SEQUENCE && array.length < GROWN_LENGTH) {

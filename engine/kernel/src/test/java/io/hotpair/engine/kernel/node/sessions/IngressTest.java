@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Problems that a single client can cause are tested in {@link
  * io.hotpair.engine.kernel.node.ClientIsolationTest}.
  */
-class IngressFeedTest {
+class IngressTest {
   private static final Member OTHER = new Member(1, 3);
   private static final UnsafeBuffer OPERATION = ScriptedService.operation(8, 0);
   private static final UnsafeBuffer TOO_LONG = new UnsafeBuffer(new byte[513]);
@@ -84,7 +84,7 @@ class IngressFeedTest {
       assertTrue(isTaken(primary, 1));
       assertTrue(isTaken(primary, 1), "a repeat");
       assertTrue(isTaken(primary, 2));
-      primary.hear(ingress -> assertTrue(ingress.onSessionClose(5)));
+      primary.hear(ingress -> assertTrue(ingress.sessions().onSessionClose(5)));
       primary.pass(LonePrimary.TURN_NS);
       assertEquals(List.of("open 5"), service.told);
 
@@ -98,15 +98,15 @@ class IngressFeedTest {
   @Test
   void shouldOpenASessionWithoutRoomOnlyIfItSharesAStream() {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
-      primary.hear(ingress -> ingress.onSessionOpen(5, 1, "gateway"));
+      primary.hear(ingress -> ingress.sessions().onSessionOpen(5, 1, "gateway"));
       primary.pass(LonePrimary.TURN_NS);
       primary.node.host().limitClients(() -> "no memory");
-      primary.hear(ingress -> ingress.onSessionOpen(6, 1, "gateway"));
-      primary.hear(ingress -> ingress.onSessionOpen(7, 1, "other"));
-      primary.hear(ingress -> ingress.onSessionClose(5));
-      primary.hear(ingress -> ingress.onSessionClose(6));
+      primary.hear(ingress -> ingress.sessions().onSessionOpen(6, 1, "gateway"));
+      primary.hear(ingress -> ingress.sessions().onSessionOpen(7, 1, "other"));
+      primary.hear(ingress -> ingress.sessions().onSessionClose(5));
+      primary.hear(ingress -> ingress.sessions().onSessionClose(6));
       primary.pass(LonePrimary.TURN_NS);
-      primary.hear(ingress -> ingress.onSessionOpen(8, 1, "gateway"));
+      primary.hear(ingress -> ingress.sessions().onSessionOpen(8, 1, "gateway"));
       primary.pass(LonePrimary.TURN_NS);
       assertEquals(List.of("open 5", "open 6", "close 5", "close 6"), service.told);
     }
@@ -116,7 +116,11 @@ class IngressFeedTest {
     boolean[] isTaken = {false};
     primary.hear(
         ingress ->
-            isTaken[0] = ingress.onOffer(5, clientSequence, OPERATION, 0, OPERATION.capacity()));
+            isTaken[0] =
+                ingress
+                    .operations()
+                    .onOffer(
+                        ClientPath.DIRECT, 5, clientSequence, OPERATION, 0, OPERATION.capacity()));
     return isTaken[0];
   }
 
@@ -134,7 +138,7 @@ class IngressFeedTest {
 
       node.leadAlone();
       node.pass(LonePrimary.TURN_NS);
-      node.hear(ingress -> ingress.onKeepAlive(5));
+      node.hear(ingress -> ingress.sessions().onKeepAlive(5));
       node.pass(LonePrimary.TURN_NS);
       assertEquals(List.of("open 5", "operation 5.1"), service.told);
     }
@@ -144,10 +148,17 @@ class IngressFeedTest {
   void shouldTakeTheLongestOperationAndNotBeBlockedByInvalidOnes() {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.open(5);
-      IngressFeed ingress = primary.node.ingress();
-      assertTrue(ingress.onOffer(6, 1, OPERATION, 0, OPERATION.capacity()));
-      assertTrue(ingress.onOffer(5, 1, TOO_LONG, 0, TOO_LONG.capacity()));
-      assertTrue(ingress.onOffer(5, 1, TOO_LONG, 0, TOO_LONG.capacity() - 1));
+      Ingress ingress = primary.node.ingress();
+      assertTrue(
+          ingress
+              .operations()
+              .onOffer(ClientPath.DIRECT, 6, 1, OPERATION, 0, OPERATION.capacity()));
+      assertTrue(
+          ingress.operations().onOffer(ClientPath.DIRECT, 5, 1, TOO_LONG, 0, TOO_LONG.capacity()));
+      assertTrue(
+          ingress
+              .operations()
+              .onOffer(ClientPath.DIRECT, 5, 1, TOO_LONG, 0, TOO_LONG.capacity() - 1));
       primary.pass(LonePrimary.TURN_NS);
       assertEquals(List.of("open 5", "operation 5.1"), service.told);
     }
@@ -157,7 +168,7 @@ class IngressFeedTest {
   void shouldSequenceTheRestOfABatchWhoseStartWasRelayed() {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.open(5);
-      assertTrue(primary.node.ingress().takeRelayed(() -> offerBatch(primary, 1) == 1));
+      assertEquals(1, offerBatch(primary, ClientPath.RELAYED, 1));
       assertEquals(2, offerBatch(primary, 2));
       primary.pass(LonePrimary.TURN_NS);
       assertEquals(List.of("open 5", "operation 5.1", "operation 5.2"), service.told);
@@ -170,7 +181,7 @@ class IngressFeedTest {
       primary.open(5);
       primary.pass(LonePrimary.TURN_NS);
       int taken = offerBatch(primary, LonePrimary.RING_SIZE);
-      assertFalse(primary.node.ingress().onSessionName(5, NAME, 0, NAME.capacity()));
+      assertFalse(primary.node.ingress().sessions().onSessionName(5, NAME, 0, NAME.capacity()));
       primary.nowNs += 2 * MOST_OF_A_TIMEOUT_NS;
       primary.node.onDuty(primary.nowNs);
 
@@ -184,12 +195,12 @@ class IngressFeedTest {
   void shouldTakeNewMessagesOnlyAfterAllPendingOperations() {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.open(5);
-      IngressFeed ingress = primary.node.ingress();
-      ingress.pauseIntake(true);
+      Ingress ingress = primary.node.ingress();
+      ingress.gate().pause(true);
       offerBatch(primary, (int) Capacity.DRAINED_PER_CYCLE.production() + 1);
-      ingress.pauseIntake(false);
-      assertFalse(ingress.onDuty());
-      assertTrue(ingress.onDuty());
+      ingress.gate().pause(false);
+      assertFalse(ingress.operations().onDuty());
+      assertTrue(ingress.operations().onDuty());
     }
   }
 
@@ -198,7 +209,7 @@ class IngressFeedTest {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.open(5);
       for (int copy = 0; copy < 2; copy++) {
-        assertTrue(primary.node.ingress().onSessionName(5, NAME, 0, NAME.capacity()));
+        assertTrue(primary.node.ingress().sessions().onSessionName(5, NAME, 0, NAME.capacity()));
       }
       primary.pass(LonePrimary.TURN_NS);
       assertEquals(1, Collections.frequency(primary.kinds(), RecordKind.SESSION_NAME));
@@ -234,7 +245,7 @@ class IngressFeedTest {
       service.told.clear();
 
       node.offer(5, 1, OPERATION);
-      node.hear(ingress -> ingress.onKeepAlive(6));
+      node.hear(ingress -> ingress.sessions().onKeepAlive(6));
       node.pass(MOST_OF_A_TIMEOUT_NS);
       assertEquals(List.of("operation 5.1", "close 7"), service.told);
     }
@@ -242,11 +253,19 @@ class IngressFeedTest {
 
   /** Offers the first operations of session 5 as one batch, and returns how many were handled. */
   private static int offerBatch(LonePrimary primary, int count) {
+    return offerBatch(primary, ClientPath.DIRECT, count);
+  }
+
+  private static int offerBatch(LonePrimary primary, ClientPath path, int count) {
     int entryLength = Short.BYTES + OPERATION.capacity();
     UnsafeBuffer batch = new UnsafeBuffer(new byte[count * entryLength]);
     for (int i = 0; i < count; i++) {
       batch.putShort(i * entryLength, (short) OPERATION.capacity(), ByteOrder.LITTLE_ENDIAN);
     }
-    return primary.node.ingress().onOffers(5, 1, count, batch, 0, batch.capacity());
+    return primary
+        .node
+        .ingress()
+        .operations()
+        .onOffers(path, 5, 1, count, batch, 0, batch.capacity());
   }
 }
