@@ -1,22 +1,17 @@
 package io.hotpair.engine.internal.snapshot;
 
-import io.hotpair.engine.internal.snapshot.SnapshotProof.State;
-import io.hotpair.engine.internal.threads.Backoff;
+import io.hotpair.engine.internal.snapshot.SnapshotPolicy.Cleanup;
 import io.hotpair.engine.kernel.state.SnapshotException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Takes snapshots when they are due or when a {@link #REQUEST_NAME} file requests one, and then
- * deletes the files that have become obsolete. This work never touches the serving state, so
- * failures are reported and retried instead of thrown. Use this class from a single background
- * thread.
+ * Carries out what {@link SnapshotPolicy} decides: takes snapshots, answers the {@link
+ * #REQUEST_NAME} file, and deletes the files that have become obsolete. This work never touches the
+ * serving state, so failures are reported and retried instead of thrown. Use this class from a
+ * single background thread.
  */
 public final class SnapshotManager {
-  private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(5);
-  private static final long MAX_RETRY_NS = TimeUnit.MINUTES.toNanos(15);
-
   /**
    * Creating a file of this name in the snapshot directory requests a snapshot of all applied
    * records. The file is deleted when the snapshot is complete.
@@ -29,33 +24,21 @@ public final class SnapshotManager {
    */
   public static final String FAILED_REQUEST_NAME = "REQUEST.failed";
 
-  /** A snapshot is overdue once the journal has grown by this many intervals since its start. */
-  private static final int OVERDUE_INTERVALS = 2;
-
-  private final SnapshotStore store;
   private final Snapshotter snapshotter;
   private final SnapshotProof proof;
   private final JournalSource source;
   private final Retention retention;
-  private final SnapshotSchedule schedule;
-  private final IntSupplier factor;
   private final SnapshotEvents events;
-  private final NanoClock clock;
+  private final SnapshotInterval interval;
+  private final SnapshotPolicy policy;
   private final RequestFile request;
   private final Pacer leisurely;
   private final Pacer unlimited;
-  private final Backoff snapshotBackoff = new Backoff(RETRY_NS, MAX_RETRY_NS);
-  private final Backoff retentionBackoff = new Backoff(RETRY_NS, MAX_RETRY_NS);
-  private long lastSequence;
-  private long lastBytes;
-  private long lastNs;
-  private boolean isRetentionDue = true;
 
   /** The record at or after which the live state has been asked for a digest, or 0. */
   private long awaitedDigest;
 
   private String proofFailure = "the snapshot proof has failed";
-  private boolean isStoredProofDue = true;
 
   /** The purpose of the snapshot in progress, or null. */
   private Purpose running;
@@ -83,14 +66,13 @@ public final class SnapshotManager {
       SnapshotEvents events,
       NanoClock clock) {
     this.snapshotter = snapshotter;
-    store = snapshotter.store;
+    SnapshotStore store = snapshotter.store;
     source = snapshotter.source;
     proof = snapshotter.proof;
     this.retention = retention;
-    this.schedule = schedule;
-    this.factor = factor;
     this.events = events;
-    this.clock = clock;
+    interval = new SnapshotInterval(store, source, schedule, factor, clock);
+    policy = new SnapshotPolicy(proof, store.openProof, source, interval, clock);
     leisurely = snapshotter.guarded.leisurely();
     unlimited = snapshotter.guarded.unlimited();
     request =
@@ -98,10 +80,7 @@ public final class SnapshotManager {
             store.disk(),
             store.directory().resolve(REQUEST_NAME),
             store.directory().resolve(FAILED_REQUEST_NAME),
-            why -> events.onNotTaken(lastSequence, why));
-    lastSequence = store.newest().sequence();
-    lastBytes = source.journal().appendedBytes();
-    lastNs = clock.nanoTime();
+            why -> events.onNotTaken(interval.lastSequence(), why));
   }
 
   /** Performs part of the work that is due. Call this repeatedly until it returns 0. */
@@ -111,71 +90,45 @@ public final class SnapshotManager {
     if (running == null) {
       begin();
     }
-    if (running == null && !isAwaitingDigest() && isStoredProofDue) {
-      isStoredProofDue = false;
+    if (running == null && !isAwaitingDigest() && policy.claimStoredProof()) {
       beginProof();
     }
     if (running != null) {
       approach();
       count++;
     }
-    boolean mayPrune = proof.isPassedFor(source.rules());
-    if (isRetentionDue
-        && (mayPrune || store.openProof.hasSuspects())
-        && !retentionBackoff.isWaiting(clock.nanoTime())) {
-      isRetentionDue = runRetention(mayPrune);
-      count += isRetentionDue ? 0 : 1; // Waiting for a joining replica does not count as work.
+    Cleanup cleanup = policy.dueCleanup();
+    if (cleanup != Cleanup.NONE && cleanUp(cleanup)) {
+      policy.onCleanupComplete();
+      count++; // Waiting for a joining replica does not count as work.
     }
     return count;
   }
 
-  private boolean runRetention(boolean mayPrune) {
+  /** Returns false if the cleanup has failed, or has kept records for a joining replica. */
+  private boolean cleanUp(Cleanup cleanup) {
     try {
-      if (store.openProof.hasSuspects() && !mayPrune) {
+      boolean isHeldBack = false;
+      if (cleanup == Cleanup.PRUNE) {
+        isHeldBack = retention.run();
+      } else if (cleanup == Cleanup.REJECT_SUSPECTS) {
         retention.rejectSuspects();
       }
-      boolean isHeldBack = mayPrune && retention.run();
-      if (retentionBackoff.hasFailed()) {
-        retentionBackoff.reset();
+      if (policy.hasCleanupFailed()) {
+        policy.onCleanupRecovered();
         events.onRetentionRecovered();
       }
-      return isHeldBack;
+      return !isHeldBack;
     } catch (RuntimeException | OutOfMemoryError e) {
-      retentionBackoff.onFailure(clock.nanoTime());
+      policy.onCleanupFailed();
       events.onRetentionFailed(SnapshotException.describe(e));
-      return true;
+      return false;
     }
-  }
-
-  /**
-   * Returns whether one of the configured snapshot intervals has passed. A snapshot that would
-   * merely speed up the next start is not urgent. If the background replay falls behind under load,
-   * the snapshot eventually becomes urgent, which keeps the journal bounded.
-   */
-  private boolean isUrgent() {
-    return havePassed(factor.getAsInt());
   }
 
   /** Returns whether a hot standby's next snapshot would be overdue, whatever the node's role. */
   public boolean isOverdue() {
-    return havePassed(OVERDUE_INTERVALS);
-  }
-
-  private boolean havePassed(int intervals) {
-    long bytes = source.journal().appendedBytes() - lastBytes;
-    long elapsedNs = clock.nanoTime() - lastNs;
-    return schedule.isDue(target() - lastSequence, bytes, elapsedNs, intervals);
-  }
-
-  /**
-   * Returns the sequence at which to take a scheduled snapshot. That is the last committed record
-   * at which the live node computed a digest. If no digest has been computed yet, returns the last
-   * committed sequence.
-   */
-  private long target() {
-    long committed = source.committed();
-    long digestInterval = schedule.digestInterval();
-    return committed < digestInterval ? committed : committed / digestInterval * digestInterval;
+    return interval.isOverdue();
   }
 
   private void begin() {
@@ -183,31 +136,15 @@ public final class SnapshotManager {
     // Keep the record while waiting, because a busy node's digest always trails its position.
     long current = isAwaitingDigest() ? awaitedDigest : source.committed();
     awaitedDigest = 0;
-    long failedGoal = store.openProof.failureOf(source.rules().service()).goal();
-    if (current < failedGoal && failedGoal <= source.journal().lastSequence()) {
-      return; // a test that ends before the failure would pass
-    }
-    boolean isFailureOpen = store.openProof.hasSuspects() && !proof.state().isPassed();
-    if (!proof.mayTry(source.rules())) {
-      if (isRequested) {
-        request.refuse(proofFailure + ". Deploy a build that restores its snapshots");
-      }
-    } else if (current <= lastSequence) {
-      if (isRequested) {
-        request.delete();
-      }
-    } else if (isRequested) {
-      beginAtOrAfter(current, Purpose.REQUESTED);
-    } else if (snapshotBackoff.hasFailed() || isFailureOpen) {
-      // A quiet node may never reach another regular digest, and would keep reporting the failure.
-      if (factor.getAsInt() > 0 && !snapshotBackoff.isWaiting(clock.nanoTime())) {
-        beginAtOrAfter(current, Purpose.DUE);
-      }
-    } else if (isUrgent()) {
-      beginAt(target(), Purpose.DUE);
-    } else if (factor.getAsInt() > 0
-        && schedule.isReplayLong(target() - lastSequence, store.newest())) {
-      beginAt(target(), Purpose.OPTIONAL);
+    switch (policy.nextAction(current, isRequested)) {
+      case WAIT -> {}
+      case REFUSE_REQUEST ->
+          request.refuse(proofFailure + ". Deploy a build that restores its snapshots");
+      case COMPLETE_REQUEST -> request.delete();
+      case TAKE_REQUESTED -> beginAtOrAfter(current, Purpose.REQUESTED);
+      case RETRY -> beginAtOrAfter(current, Purpose.DUE);
+      case TAKE_DUE -> beginAt(interval.target(), Purpose.DUE);
+      case TAKE_OPTIONAL -> beginAt(interval.target(), Purpose.OPTIONAL);
     }
   }
 
@@ -221,9 +158,7 @@ public final class SnapshotManager {
   }
 
   private void beginAt(long sequence, Purpose purpose) {
-    lastBytes = source.journal().appendedBytes();
-    lastNs = clock.nanoTime();
-    lastSequence = sequence;
+    interval.restartAt(sequence);
     running = purpose;
     snapshotter.aimAt(sequence, source.digest(sequence));
   }
@@ -233,12 +168,9 @@ public final class SnapshotManager {
     return awaitedDigest > 0;
   }
 
-  /** Proves an earlier launch's snapshots, because a quiet node may not take another for long. */
   private void beginProof() {
     try {
-      // After a failure, only a later snapshot can repeat the test that has failed.
-      boolean isDue = proof.state() == State.DUE && !store.openProof.hasSuspects();
-      SnapshotFile stored = isDue ? retention.snapshotToProve() : null;
+      SnapshotFile stored = retention.snapshotToProve();
       if (stored != null) {
         snapshotter.aimAt(stored.sequence(), Snapshotter.asLive(stored.header().digest()));
         running = Purpose.PROOF;
@@ -265,9 +197,9 @@ public final class SnapshotManager {
   }
 
   private void finish(Purpose reached) {
-    snapshotBackoff.reset();
+    policy.onGoalReached();
     running = null;
-    isRetentionDue = true;
+    policy.requestCleanup();
     if (reached == Purpose.REQUESTED || request.isStuck()) {
       request.delete();
     }
@@ -275,12 +207,12 @@ public final class SnapshotManager {
 
   private void onNotTaken(Purpose failed, Throwable cause) {
     running = null;
-    isRetentionDue = true;
+    policy.requestCleanup();
     events.onThrown(cause);
     String why = SnapshotException.describe(cause);
     if (cause instanceof ProofFailedException failure) {
       proofFailure = why;
-      runRetention(false); // the notice may lead to a restart at once
+      cleanUp(policy.allowedCleanup()); // the notice may lead to a restart at once
       events.onProofFailed(snapshotter.goal, failure, source.journal().firstSequence() > 1);
     } else if (cause instanceof SnapshotDivergenceException divergence) {
       events.onDivergence(divergence);
@@ -290,8 +222,7 @@ public final class SnapshotManager {
     } else {
       events.onNotTaken(snapshotter.goal, why);
     }
-    snapshotBackoff.onFailure(clock.nanoTime());
-    lastSequence = store.newest().sequence();
+    policy.onNotTaken();
     if (failed == Purpose.REQUESTED) {
       request.refuse(why);
     }
@@ -299,11 +230,10 @@ public final class SnapshotManager {
 
   /**
    * Returns whether a node that shuts down may store its live state, from which it would start
-   * next. No instance has tested the operations since an inconclusive proof. Call this after the
-   * background thread has ended.
+   * next. Call this after the background thread has ended.
    */
   public boolean allowsLastSnapshot() {
-    return proof.isPassedFor(source.rules()) && proof.state() != State.INCONCLUSIVE;
+    return policy.allowsLastSnapshot();
   }
 
   /**
@@ -311,14 +241,10 @@ public final class SnapshotManager {
    * and the disk fills (L3).
    */
   private Pacer paceOf(Purpose now) {
-    long bytes = source.journal().appendedBytes() - lastBytes;
-    long records = target() - lastSequence;
-    int intervals = OVERDUE_INTERVALS * factor.getAsInt();
-    if (schedule.isDue(records, bytes, 0, intervals)
-        || (intervals > 0 && schedule.isReplayOverdue(records, store.newest()))) {
+    if (interval.isFallingBehind()) {
       return unlimited;
     }
-    return now != Purpose.OPTIONAL || isUrgent() ? snapshotter.guarded : leisurely;
+    return now != Purpose.OPTIONAL || interval.isUrgent() ? snapshotter.guarded : leisurely;
   }
 
   /**
@@ -326,9 +252,9 @@ public final class SnapshotManager {
    * from the installed one.
    */
   public void onInstalled(long sequence) {
-    lastSequence = Math.max(lastSequence, sequence);
+    interval.onInstalled(sequence);
     running = null;
-    isRetentionDue = true;
+    policy.requestCleanup();
     snapshotter.forget();
     proof.onInstalled();
   }

@@ -9,15 +9,17 @@ import java.util.function.LongSupplier;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The state machine that proves that the service restores its snapshots. Its state alone decides
- * whether the node may store a snapshot or prune (S3, S6).
+ * The state machine that proves that the service restores its snapshots. The node stores a snapshot
+ * or prunes only while the proof {@linkplain #isPassedFor has passed} for the active service
+ * version (S3, S6). {@link OpenProof} carries an unfinished or failed proof across restarts.
  *
  * <p>Halfway to a snapshot, the second instance writes a <i>trial snapshot</i> and is discarded. A
  * fresh instance restores the trial, replays the other half, and must reproduce the live digests.
  * Only that instance writes the real snapshot. Records therefore follow the trial even in a quiet
  * cluster, and a faulty snapshot never reaches a restart, a joining replica or a backup.
  *
- * <p>{@link SnapshotManager} schedules the work and {@link Snapshotter} does it. Not thread-safe.
+ * <p>{@link SnapshotPolicy} decides when the work is due, and {@link Snapshotter} does it. Not
+ * thread-safe.
  */
 public final class SnapshotProof {
   /** A sequence number that no replay reaches. */
@@ -131,8 +133,9 @@ public final class SnapshotProof {
       trialAt = isRepeat ? failedAt : halfway.getAsLong();
       become(State.PLANNED, "the trial follows record " + trialAt);
     }
-    // Even an idle cluster stores no snapshot without a trial.
-    trialAt = state == State.DUE ? goal : trialAt;
+    if (state == State.DUE) {
+      trialAt = goal; // even an idle cluster stores no snapshot without a trial
+    }
     return state == State.DUE || state == State.PLANNED ? trialAt : NEVER;
   }
 
@@ -153,7 +156,10 @@ public final class SnapshotProof {
   void onTrialWritten() {
     open.keepOpen(rules.service(), open.failureOf(rules.service()));
     open.save();
-    firstOwn = attempts++ == 0 ? NEVER : firstOwn;
+    if (attempts == 0) {
+      firstOwn = NEVER; // this launch's earlier snapshots are of another service version
+    }
+    attempts++;
     become(State.TESTING, "the trial is written");
   }
 
@@ -171,9 +177,7 @@ public final class SnapshotProof {
   /** Called when an instance has matched the live digest at its goal. */
   void onGoalReached(ShadowState instance) {
     if (state == State.TESTING) {
-      OpenProof.Failure failed = open.failureOf(rules.service());
-      boolean isIdle = failed.goal() > failed.tested() && !instance.hasAppliedOperation();
-      if (trialAt == failed.tested() ? instance.sequence() < failed.goal() : isIdle) {
+      if (isWeakerThanFailedTest(instance)) {
         throw new SnapshotException("a proof has failed, and the next one waits for operations");
       }
       passedNs = clock.nanoTime();
@@ -184,6 +188,21 @@ public final class SnapshotProof {
     if (state.isPassed()) {
       open.onPassed(rules.service());
     }
+  }
+
+  /**
+   * Returns whether this test has checked less than an earlier test that failed. Its pass would
+   * allow pruning, although the service may still have the fault.
+   */
+  private boolean isWeakerThanFailedTest(ShadowState instance) {
+    OpenProof.Failure failed = open.failureOf(rules.service());
+    if (trialAt == failed.tested()) {
+      // The same trial must be followed at least as far as the failed test went.
+      return instance.sequence() < failed.goal();
+    }
+    // If records followed the failed snapshot, an operation must follow any other trial too.
+    boolean hasFailedWithRecords = failed.goal() > failed.tested();
+    return hasFailedWithRecords && !instance.hasAppliedOperation();
   }
 
   /**
