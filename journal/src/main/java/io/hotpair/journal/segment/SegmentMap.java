@@ -35,6 +35,7 @@ public final class SegmentMap {
 
   /** Returns a copy with one more segment, and without the segments that are then superseded. */
   public SegmentMap with(SegmentId segment) {
+    assert segment.ordinal() > lastOrdinal : "a new segment wins wherever it overlaps another";
     List<SegmentId> segments = new ArrayList<>(effective);
     segments.add(segment);
     return new SegmentMap(new SegmentMap(segments).effective);
@@ -98,6 +99,7 @@ public final class SegmentMap {
    */
   public long end(SegmentId segment) {
     int index = effective.indexOf(segment);
+    assert index >= 0 : "only an effective segment of this map has an end";
     return index == effective.size() - 1
         ? Long.MAX_VALUE
         : effective.get(index + 1).firstSequence() - 1;

@@ -480,7 +480,7 @@ public final class ChronicleJournal implements SegmentedJournal {
         "continue after record " + history.lastSequence(), () -> segments.beginBase(history));
     rollPlan.onSegment(history.lastSequence() + 1);
     epochs.resetTo(history);
-    corrupt.onTruncated(0);
+    corrupt.onTruncated(0); // the base segment has replaced every record, corrupt or not
     publishedEpochs = epochs.copy();
     lastSequence.setRelease(history.lastSequence());
   }

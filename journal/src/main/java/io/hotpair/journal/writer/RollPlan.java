@@ -61,6 +61,7 @@ final class RollPlan {
 
   /** Returns how many records of this segment's average length add up to the target size. */
   private long recordsForTarget() {
+    assert records > 0 && bytes >= records : "an average length needs a record";
     return Math.max(1, targetBytes / (bytes / records));
   }
 
@@ -95,6 +96,7 @@ final class RollPlan {
 
   /** Postpones the roll, because the next segment was not ready for this record. */
   void postpone(long sequence) {
+    assert !mustRoll(sequence) : "a roll is never postponed past the hard limit";
     plan(sequence - 1, 2 * step);
   }
 

@@ -29,6 +29,8 @@ final class SegmentPruner implements AutoCloseable {
 
   /** Queues a segment, and takes over its files if they are held. */
   void add(SegmentId segment, @Nullable HeldSegment files) {
+    assert pending.isEmpty() || pending.getLast().id().ordinal() <= segment.ordinal()
+        : "segments are removed oldest first, so that a crash leaves no gap";
     pending.add(new Pending(segment, files));
   }
 

@@ -80,6 +80,7 @@ final class SpareSlot implements AutoCloseable {
 
   private void handOver(boolean isMade) {
     boolean isWanted = state.compareAndSet(State.CREATING, isMade ? State.READY : State.EMPTY);
+    assert isWanted || state.get() == State.CLOSED : "only closing takes a spare from its creator";
     if (isMade && !isWanted) {
       made.appender().close(); // the journal was closed meanwhile
     }

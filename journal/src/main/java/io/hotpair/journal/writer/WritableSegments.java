@@ -84,6 +84,7 @@ public final class WritableSegments implements AutoCloseable {
 
   /** Fsyncs the existing segments that are not known to be fsynced, when the journal is opened. */
   void forceFound(long lastSequence) throws IOException {
+    assert appender == null : "the found records are fsynced before a segment follows them";
     for (SegmentId segment : map.get().effective()) {
       long end = Math.min(map.get().end(segment), lastSequence);
       Path path = store.path(segment);
@@ -160,6 +161,7 @@ public final class WritableSegments implements AutoCloseable {
   }
 
   private void switchTo(SegmentId next, EpochTable epochs) throws IOException {
+    assert !next.isBase() : "a base segment is fsynced at once, because it supersedes all others";
     SegmentId before = map.get().last();
     SegmentAppender made = open(next, epochs, true);
     // Queue the old segment before updating the map. A thread that fsyncs the new segment then sees
@@ -214,6 +216,7 @@ public final class WritableSegments implements AutoCloseable {
 
   /** The disk does not show what a segment supersedes while that segment is deleted. */
   void onRewritten() {
+    assert rewriting.isHeldByCurrentThread() : "no removal runs during a rewrite";
     isRemovalDue = true;
   }
 
@@ -264,6 +267,8 @@ public final class WritableSegments implements AutoCloseable {
   }
 
   private void removeSupersededLocked() throws IOException {
+    assert removal.isHeldByCurrentThread() : "one thread at a time removes segments";
+    assert rewriting.isHeldByCurrentThread() : "no rewrite brings a removed segment back";
     held.release(map.get());
     if (isRemovalDue) {
       isRemovalDue = false;
@@ -418,8 +423,10 @@ public final class WritableSegments implements AutoCloseable {
     removal.lock();
     try {
       pruner.resume();
-      List<SegmentId> gone = map.get().segmentsUpTo(upToSequence);
+      SegmentMap before = map.get();
+      List<SegmentId> gone = before.segmentsUpTo(upToSequence);
       if (!gone.isEmpty()) {
+        assert !gone.contains(before.last()) : "the active segment is never pruned";
         forceBefore(); // an archived segment must be complete on disk
         rewriting.lock();
         try {

@@ -115,6 +115,7 @@ final class AbandonedHistory {
 
   /** Every step can be repeated, and none changes what a repeat decides to keep. */
   private void truncate(Journal journal, long sharedTo) throws IOException {
+    assert sharedTo <= journal.lastSequence() : "the records to keep are in the journal";
     SnapshotStore snapshots = new SnapshotStore(disk, plan.directory(), plan.capacities());
     snapshots.prepare();
     long last = canReplayTo(sharedTo, journal, snapshots) ? sharedTo : 0;
@@ -132,6 +133,7 @@ final class AbandonedHistory {
     } else {
       journal.cut(last);
     }
+    assert journal.lastSequence() <= sharedTo : "no abandoned record remains (R6)";
     journal.force();
     SkipTable shared = journal.skips().within(journal.epochs());
     if (!shared.equals(journal.skips())) {

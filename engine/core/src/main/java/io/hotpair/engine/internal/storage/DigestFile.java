@@ -75,6 +75,7 @@ public final class DigestFile {
       }
     }
     kept.addAll(entries.subList(firstNew, entries.size()));
+    assert kept.size() < maxEntries : "thinning makes room for the next entry";
     return kept;
   }
 

@@ -156,6 +156,7 @@ public final class NodeSnapshots implements AutoCloseable {
    * Enables snapshots, if the service has a factory. Call this before the snapshot thread starts.
    */
   public void enableFor(Node node) {
+    assert keeper == null : "a launch has one snapshot proof (S6)";
     if (factory == null) {
       return;
     }
@@ -241,6 +242,7 @@ public final class NodeSnapshots implements AutoCloseable {
    * needs no proof, because the journal no longer continues any but the last one installed.
    */
   private void deleteSuperseded() {
+    assert keeper == null : "a node that takes snapshots deletes them only after a proof (S3)";
     long sequence = installed;
     if (sequence == 0) {
       return;

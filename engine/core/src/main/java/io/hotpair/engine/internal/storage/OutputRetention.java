@@ -61,6 +61,7 @@ final class OutputRetention {
     checkedAtMs = nowMs;
     log.prune(0); // retries a deletion that failed
     List<SegmentUsage> segments = log.usage();
+    assert !segments.isEmpty() : "an open log has an active segment";
     int active = segments.size() - 1;
     rollIfOld(log, segments.get(active), nowMs);
     // Leave room for the preallocated next segment, and for what is appended until the next run.

@@ -47,6 +47,7 @@ public final class PeriodicForce {
 
   public int doWork() {
     long appended = journal.appendedRecords();
+    assert appended >= forcedRecords : "a truncation does not lower the count of appended records";
     long nowNs = clock.nanoTime();
     if (appended == forcedRecords) {
       unforcedSinceNs = nowNs;

@@ -155,6 +155,7 @@ public final class StoredViewFile implements StoredRegister.Store {
     }
     ByteBuffer slot = ByteBuffer.allocate(SLOT_LENGTH).order(ByteOrder.LITTLE_ENDIAN);
     long number = written + (isForced() ? 1 : 2); // the parity selects the slot
+    assert (number & 1) != (forced & 1) : "a write spares the slot of the last fsynced view";
     slot.putInt(4, HEADER_LENGTH - BODY + length);
     slot.putLong(8, number);
     slot.putInt(16, asked == null ? NOBODY : asked.nodeId());
@@ -184,6 +185,7 @@ public final class StoredViewFile implements StoredRegister.Store {
 
   /** An fsync does not count if its slot has been overwritten meanwhile. */
   private synchronized void onForced(long number) {
+    assert written - number >= 0 : "only a written view is fsynced";
     if (number == written) {
       forced = number;
     }
