@@ -38,7 +38,7 @@ final class NodeThreadsAllocationTest {
   // Aeron's pollers allocate until C2 has compiled them. A driver's turn handles many operations of
   // a window, so it takes lone operations to make the pollers hot.
   private static final int LONE_OPERATIONS = 1_000;
-  private static final int MOST_WINDOWS = 200;
+  private static final int MOST_WINDOWS = 40;
   private static final int NODES = 2;
   private static final List<String> THREADS = List.of("hotpair-sequencing", "hotpair-apply");
   // Aeron's client and driver periodically check files and timers, regardless of the load.
