@@ -46,6 +46,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BurstsTest {
 
   private static final int MESSAGES = 3_000;
+  private static final int BACKLOG = 85; // more than one turn reads
+  private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
   private final List<Throwable> errors = new CopyOnWriteArrayList<>();
   private final List<Integer> bursts = new ArrayList<>();
@@ -191,24 +193,42 @@ class BurstsTest {
 
   /** A thread that has waited for an fsync must not fall further behind in each cycle. */
   @Test
-  void shouldReadABacklogAfterAPauseBeyondTheUsualTimeLimit() throws IOException {
+  void shouldReadABacklogAfterAPauseBeyondTheUsualTimeLimit() {
     stream = StreamKind.CONTROL;
-    connect(context("sender"), context("receiver"));
-    int backlog = 85; // more than one turn reads
 
+    // A row's time limit is in real time, which a busy host can use up. Only that allows a repeat.
     await(
-        "one row reads a whole backlog",
+        "a row within its time limit",
         () -> {
-          await("the previous backlog", this::turn, () -> received == offered);
-          offer(offered + backlog);
-          long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(200);
-          while (System.nanoTime() - endNs < 0) { // only the receiver pauses
-            sender.invoke();
-            forward();
-          }
+          buildBacklogDuringPause();
+          long startNs = System.nanoTime();
           receiver.invokeInARow(96, 1);
-          return deliver() == backlog;
+          long rowNs = System.nanoTime() - startNs;
+          int count = deliver();
+          assertTrue(
+              count == BACKLOG || rowNs >= PAUSE_NS / 10,
+              () -> "the row ended after " + rowNs + " ns, with " + count + " messages");
+          return count == BACKLOG;
         });
+  }
+
+  /** Uses new drivers, because only a new stream's window is sure to hold the whole backlog. */
+  private void buildBacklogDuringPause() throws IOException {
+    close();
+    offered = 0;
+    received = 0;
+    connect(context("sender"), context("receiver"));
+    long endNs = System.nanoTime() + PAUSE_NS;
+    await(
+        "the backlog",
+        () -> {
+          offer(BACKLOG);
+          return sender.invoke() + forward(); // only the receiver pauses
+        },
+        () ->
+            System.nanoTime() - endNs >= 0
+                && offered == BACKLOG
+                && sender.invoke() + forward() == 0);
   }
 
   /** An external driver, or a node of an earlier release, would reject or store the padding. */
