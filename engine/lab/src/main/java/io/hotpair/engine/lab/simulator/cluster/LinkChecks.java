@@ -2,7 +2,9 @@ package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.kernel.model.Lineage;
 import io.hotpair.engine.kernel.node.links.LinkPlan;
-import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.ring.OperationRing;
+import io.hotpair.engine.kernel.node.ring.RingSlot;
+import io.hotpair.engine.kernel.node.ring.SlotState;
 import io.hotpair.engine.kernel.state.LinkMove;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.RecordNumbers;
@@ -13,13 +15,13 @@ import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.lab.simulator.service.Forwarded;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import io.hotpair.journal.record.OutputRecord;
+import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.transport.sbe.ConfirmDecoder;
 import io.hotpair.transport.sbe.MessageHeaderDecoder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -28,7 +30,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * histories, and not against what the link reports.
  */
 final class LinkChecks {
-  private static final long JOURNALING_NS = 5_000_000;
   private static final long SESSION_ID = LinkSession.idOf(SimLink.NAME);
   private static final String ONE_HISTORY = "links-follow-one-history";
 
@@ -69,7 +70,10 @@ final class LinkChecks {
   /** Returns a record as a step, or null if it does not change the link's position. */
   private static Step stepAt(SimDisk disk, long sequence) {
     UnsafeBuffer bytes = new UnsafeBuffer(disk.bytes(sequence));
-    RecordFlyweight record = new RecordFlyweight().wrap(bytes, 0, bytes.capacity());
+    return stepOf(new RecordFlyweight().wrap(bytes, 0, bytes.capacity()), sequence);
+  }
+
+  private static Step stepOf(RecordFields record, long sequence) {
     boolean isOutput = record.kind() == RecordKind.OPERATION;
     if (record.sessionId() != SESSION_ID || !(isOutput || record.kind() == RecordKind.LINK_MOVE)) {
       return null;
@@ -77,8 +81,8 @@ final class LinkChecks {
     long number = RecordNumbers.storedLinkPosition(record);
     int at = record.payloadOffset();
     return isOutput
-        ? new Step(sequence, number, Forwarded.decode(bytes, at), null)
-        : new Step(sequence, number, null, LinkMove.decode(number, bytes, at));
+        ? new Step(sequence, number, Forwarded.decode(record.buffer(), at), null)
+        : new Step(sequence, number, null, LinkMove.decode(number, record.buffer(), at));
   }
 
   private Step last() {
@@ -242,33 +246,24 @@ final class LinkChecks {
     // A member that was removed without knowing it lacks records, and cannot tell.
     boolean isMember = target.watchdog().view().names(node.id(), node.incarnation());
     boolean isMistaken = !isMember || target.checks().isAbandoned(node);
-    Supplier<Violation> violation =
-        () ->
-            new Violation(
-                "links-stop-for-a-cause",
-                node.name() + " stops its link at " + positionOf(node) + ": " + reason);
-    if (!node.protocol().isMember()) {
-      throw violation.get();
+    Step position = positionOf(node);
+    if (!node.protocol().isMember() || !(isMistaken || hasCause(position, reason))) {
+      throw new Violation(
+          "links-stop-for-a-cause", node.name() + " stops its link at " + position + ": " + reason);
     }
-    if (!isMistaken && !hasCause(positionOf(node), reason)) {
-      // The poll that stops the link may have put its last output into the ring just before.
-      ReplicaProtocol stopped = node.protocol();
-      target
-          .faults()
-          .later(
-              JOURNALING_NS,
-              () -> {
-                boolean isSameProcess = node.isUp() && node.incarnation() == stopped.incarnation();
-                if (isSameProcess && !hasCause(positionOf(node), reason)) {
-                  throw violation.get();
-                }
-              });
-    }
-
     target.reach(Situation.LINK_STOPPED);
   }
 
   private Step positionOf(SimNode node) {
+    // The poll that stops the link may have put its last output into the ring just before.
+    OperationRing ring = node.pipeline().ring();
+    for (long at = ring.lastPublished(); at > ring.journaled().get(); at--) {
+      RingSlot slot = ring.slot(at);
+      Step step = slot.state() == SlotState.UNSEQUENCED ? stepOf(slot, 0) : null;
+      if (step != null) {
+        return step;
+      }
+    }
     SimDisk disk = node.disk();
     for (long at = disk.last(); at >= disk.first() && at > last().sequence(); at--) {
       Step step = stepAt(disk, at);
