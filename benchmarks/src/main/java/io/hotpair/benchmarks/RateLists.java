@@ -2,14 +2,12 @@ package io.hotpair.benchmarks;
 
 import java.util.List;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /** Refuses a list of rates that could also be one number with thousands separators. */
-@NullMarked
 final class RateLists {
   private static final Pattern GROUPED = Pattern.compile("(?<![^,])\\d{1,3},\\d{3}(?![^,])");
 

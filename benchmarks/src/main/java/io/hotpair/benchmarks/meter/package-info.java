@@ -2,7 +2,4 @@
  * Measures the software's own cost of an order. One thread drives a real client and both real
  * nodes, so the scheduler plays no part. Each build runs in a class loader of its own.
  */
-@NullMarked
 package io.hotpair.benchmarks.meter;
-
-import org.jspecify.annotations.NullMarked;

@@ -6,7 +6,4 @@
  * client's host runs the rigs, and controls the other agents through the launcher. The hosts
  * therefore need no ssh access to each other, and no agent listens on a port.
  */
-@NullMarked
 package io.hotpair.benchmarks.remote;
-
-import org.jspecify.annotations.NullMarked;

@@ -13,10 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.NullMarked;
 
 /** Renders a benchmark on several hosts as one HTML page, with the conclusions first. */
-@NullMarked
 public final class HostsReport {
   private static final String METHOD =
       "With several runs, a value is their median, with their range. Operations are sent at a fixed rate,"

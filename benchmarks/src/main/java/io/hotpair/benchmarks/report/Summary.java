@@ -11,10 +11,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.NullMarked;
 
 /** The main figures of a benchmark on several hosts, with a column for each system. */
-@NullMarked
 public final class Summary {
   private static final String HOTPAIR = "Hotpair";
   private static final String PEER = "Aeron Cluster";

@@ -1,7 +1,6 @@
 package io.hotpair.benchmarks.result;
 
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * A host of a benchmark on several hosts.
@@ -13,7 +12,6 @@ import org.jspecify.annotations.NullMarked;
  * @param governors the frequency governors of those cores, if the kernel shows any
  * @param hotpairProcesses the number of Hotpair processes that were running before the benchmark
  */
-@NullMarked
 public record HostFacts(
     String name,
     String role,

@@ -2,7 +2,6 @@ package io.hotpair.benchmarks.result;
 
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The results of a benchmark on several hosts.
@@ -12,7 +11,6 @@ import org.jspecify.annotations.NullMarked;
  * @param parts the result of each measurement so far, by its name
  * @param unfinished the measurements that lack some or all of their runs
  */
-@NullMarked
 public record HostsResult(
     String command,
     String workload,

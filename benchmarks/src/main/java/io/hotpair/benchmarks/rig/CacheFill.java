@@ -6,7 +6,6 @@ import io.hotpair.engine.config.Setting;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Fills the answer caches of many sessions before they are measured. Empty caches make snapshots
@@ -14,7 +13,6 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param operations how many operations fill them, if the sessions take turns
  */
-@NullMarked
 record CacheFill(long operations) {
   /** Even empty answers have used up the nodes' 256 MiB by then. */
   private static final long MAX_ANSWERS = 1 << 22;

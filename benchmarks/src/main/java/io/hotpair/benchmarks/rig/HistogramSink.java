@@ -1,10 +1,8 @@
 package io.hotpair.benchmarks.rig;
 
 import org.HdrHistogram.Histogram;
-import org.jspecify.annotations.NullMarked;
 
 /** Receives all latencies of each measurement, in nanoseconds. */
-@NullMarked
 @FunctionalInterface
 public interface HistogramSink {
   HistogramSink NONE = (system, load, latencies, seconds) -> {};

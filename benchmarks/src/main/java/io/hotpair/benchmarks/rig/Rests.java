@@ -3,7 +3,6 @@ package io.hotpair.benchmarks.rig;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.IdleStrategy;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Interrupts a warm-up load with rests, in which the JIT compilers get the cores. A node's
@@ -12,7 +11,6 @@ import org.jspecify.annotations.NullMarked;
  * <p>The rests are short, because the JVM drops a method from the compiler's queue if it has not
  * run for 50 ms. Not thread-safe.
  */
-@NullMarked
 public final class Rests implements IdleStrategy {
   private static final long LOAD_NS = TimeUnit.MILLISECONDS.toNanos(10);
   private static final long REST_MS = 25;

@@ -11,13 +11,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import org.agrona.concurrent.YieldingIdleStrategy;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Measures latency in slices of a fraction of a second. Unlike {@link LatencyRig}, it starts no
  * sampling threads, which would disturb so short a slice.
  */
-@NullMarked
 public record ShortSliceRig(LoadOptions options, List<Long> rates) implements SteadyRig {
   private static final String ALL_THREADS = "";
   private static final double OPERATIONS = 100_000.0;

@@ -10,14 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Compares warm systems in short slices, because a host's speed can change within seconds. All
  * systems are started and warmed up first. Each slice counts as a run, so that slices form the
  * pairs.
  */
-@NullMarked
 public record SlicedRig(SteadyRig rig, Slices slices) implements Rig {
   /** Returns a rig that compares in long slices, unless the processes are to be measured cold. */
   public static Rig ifWarm(SteadyRig rig) {

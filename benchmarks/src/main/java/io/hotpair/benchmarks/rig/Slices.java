@@ -1,14 +1,11 @@
 package io.hotpair.benchmarks.rig;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * The slices in which one system is measured during one run.
  *
  * @param unmeasured the slices before the first, in which the code that follows a pause is compiled
  * @param leadSeconds the unmeasured load before each slice, which refills the processor's caches
  */
-@NullMarked
 public record Slices(int unmeasured, int count, double leadSeconds, double seconds) {
   private static final int MIN_LONG_SLICES = 10;
   private static final double MAX_LONG_SECONDS = 2;

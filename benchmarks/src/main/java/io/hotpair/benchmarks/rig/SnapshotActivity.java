@@ -5,13 +5,11 @@ import io.hotpair.benchmarks.system.RunningSystem;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Finds out whether a node has worked on a snapshot, from the CPU time of its snapshot thread. The
  * event log would show only the snapshots that have ended.
  */
-@NullMarked
 final class SnapshotActivity {
   /** Linux keeps 15 characters of a thread's name. */
   private static final String THREAD = "hotpair-snapsho";

@@ -3,10 +3,8 @@ package io.hotpair.benchmarks.rig;
 import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.RunningSystem;
-import org.jspecify.annotations.NullMarked;
 
 /** A rig that measures several loads in turn on the same processes, without injecting a fault. */
-@NullMarked
 public interface SteadyRig extends Rig {
   /** A started system with its clients. One thread at a time may use it. */
   interface Contender extends AutoCloseable {

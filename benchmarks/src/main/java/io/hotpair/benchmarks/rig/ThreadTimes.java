@@ -11,13 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The CPU time of each thread of some processes. With a core for each thread, the busiest one would
  * set the rate. A thread that spins or yields shows its waiting as work.
  */
-@NullMarked
 record ThreadTimes(Map<Task, Long> runNs) {
   /** Threads with less than this share of the busiest one's time get no figure. */
   private static final double LEAST_SHARE = 0.2;

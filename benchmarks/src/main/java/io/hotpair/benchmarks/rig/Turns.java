@@ -14,14 +14,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Lets several running systems have the machine in turn. The waiting ones are stopped with SIGSTOP,
  * because idle threads may spin. Each of them runs briefly every few seconds, to keep its sessions
  * open. Not thread-safe.
  */
-@NullMarked
 final class Turns implements AutoCloseable {
   /** Well below the 10 s after which the systems end a silent client's session. */
   private static final long MAX_STOP_NS = TimeUnit.SECONDS.toNanos(7);

@@ -6,14 +6,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The cores that the user has given to a process.
  *
  * @param numbers the cores in ascending order, or none if the process may use any core
  */
-@NullMarked
 public record Cores(List<Integer> numbers) {
   public static final Cores ANY = new Cores(List.of());
 

@@ -13,14 +13,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.agrona.IoUtil;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The hosts on which a system's processes run. A process's name determines its host. The client is
  * always the current process, so that one clock times everything. By default, all processes are its
  * children.
  */
-@NullMarked
 public interface Hosts extends ProcessFleet.Launcher {
   /** Runs all processes on this host's loopback interface. */
   Hosts LOCAL = new Hosts() {};

@@ -9,13 +9,11 @@ import io.hotpair.engine.lab.harness.Testbed;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Places a Hotpair cluster on other hosts. A duty thread gets a core to itself if its process has
  * another core for the remaining threads.
  */
-@NullMarked
 record HostsTestbed(Hosts hosts, Settings cluster) implements Testbed {
   /** The cores of the duty threads, in the order in which they are assigned. */
   private static final List<Setting> PINS = List.of(Setting.CPU_SEQUENCER, Setting.CPU_APPLY);

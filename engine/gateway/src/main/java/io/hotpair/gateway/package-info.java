@@ -3,7 +3,4 @@
  * outputs. The gateway stores nothing, and uses only Hotpair's public API. docs/gateway.md
  * specifies the protocol.
  */
-@NullMarked
 package io.hotpair.gateway;
-
-import org.jspecify.annotations.NullMarked;

@@ -12,13 +12,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Collects all outputs of a stream in the background, and continues across failovers. A {@link
  * TestPair} creates the collector, and closes it when the pair is closed.
  */
-@NullMarked
 public final class OutputCollector implements AutoCloseable {
   private final List<Output> outputs = Collections.synchronizedList(new ArrayList<>());
   private final BiConsumer<String, BooleanSupplier> waiter;

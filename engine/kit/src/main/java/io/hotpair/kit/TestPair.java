@@ -44,7 +44,6 @@ import org.agrona.DirectBuffer;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.OffsetEpochNanoClock;
-import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -257,7 +256,6 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
    * Starts a futures-based client with an anonymous session. Closing the pair also closes the
    * client.
    */
-  @NullMarked
   public AsyncClient client() {
     return client(new AsyncClientContext());
   }
@@ -269,7 +267,6 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
    * @param options the client's options. This method replaces their settings with the pair's
    *     settings.
    */
-  @NullMarked
   public AsyncClient client(AsyncClientContext options) {
     return closeWithPair(AsyncClient.connect(options.settings(settings())));
   }
@@ -279,7 +276,6 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
    *
    * @param stream the stream name that the service declared
    */
-  @NullMarked
   public OutputCollector outputs(String stream) {
     return collect(new SubscriberContext().streamName(stream));
   }
@@ -290,7 +286,6 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
    *
    * @param owner the owner id that the service publishes to
    */
-  @NullMarked
   public OutputCollector ownerOutputs(long owner) {
     return collect(new SubscriberContext().owner(owner));
   }
@@ -309,7 +304,6 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
    * restart creates a new replica. To stop the node, call {@link #kill} instead of closing the
    * replica.
    */
-  @NullMarked
   public Replica replica(int nodeId) {
     return running(nodeId).launched().replica();
   }
@@ -379,7 +373,6 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
    * @param lostWork sends the operations that are to be lost. It may do nothing.
    * @throws AssertionError if a step takes longer than a minute, or a node has failed
    */
-  @NullMarked
   public void loseHistory(Runnable lostWork) {
     awaitHot();
     int lost = primary();
@@ -418,7 +411,6 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
    * @throws IllegalArgumentException if the duration is negative
    * @throws AssertionError if the timers take longer than a minute, or a node has failed
    */
-  @NullMarked
   public void advanceTime(Duration duration) {
     requireStarted();
     if (duration.isNegative()) {

@@ -8,10 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.NullMarked;
 
 /** Finds the subdirectories of a node's directory that an operator has put elsewhere. */
-@NullMarked
 public final class DiskLayout {
   private static final List<String> LOGS =
       List.of(

@@ -6,10 +6,8 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import org.jspecify.annotations.NullMarked;
 
 /** Copies a closed journal's files as hard links, or byte by byte where links are impossible. */
-@NullMarked
 final class LinkedCopy {
   private LinkedCopy() {}
 

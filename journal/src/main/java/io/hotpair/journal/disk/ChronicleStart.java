@@ -8,14 +8,12 @@ import net.openhft.chronicle.core.Jvm;
 import net.openhft.chronicle.core.io.BackgroundResourceReleaser;
 import net.openhft.chronicle.core.shutdown.PriorityHook;
 import net.openhft.chronicle.threads.DiskSpaceMonitor;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Initializes Chronicle without the effects that it would have on the whole JVM. Every class that
  * uses Chronicle first calls {@link #ensure}. Properties that the application has set are
  * respected.
  */
-@NullMarked
 public final class ChronicleStart {
   private static final String RELEASER = "background.releaser";
 

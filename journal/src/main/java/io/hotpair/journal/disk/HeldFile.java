@@ -9,14 +9,12 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.Objects;
 import org.agrona.CloseHelper;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a file open, so that its content outlives a deletion and can be written again. Never hold a
  * lock file, because closing it would release the lock. Only {@link #map} is thread-safe.
  */
-@NullMarked
 public final class HeldFile implements AutoCloseable {
   private static final int CHUNK_LENGTH = 1 << 16;
 

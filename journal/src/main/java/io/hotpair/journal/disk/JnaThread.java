@@ -3,7 +3,6 @@ package io.hotpair.journal.disk;
 import com.sun.jna.NativeLibrary;
 import com.sun.jna.internal.Cleaner;
 import java.lang.reflect.Field;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * library, which lives as long as the class loader that the thread itself keeps alive. JNA has no
  * API for this.
  */
-@NullMarked
 public final class JnaThread {
   private JnaThread() {}
 

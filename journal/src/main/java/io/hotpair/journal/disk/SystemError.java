@@ -1,13 +1,11 @@
 package io.hotpair.journal.disk;
 
 import java.util.Locale;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * An error of the operating system. Java reports only the C library's text for it, which is in the
  * language of the process's locale, so the C library is asked for the same text.
  */
-@NullMarked
 public enum SystemError {
   NO_SUCH_FILE(2, "no such file"),
   TOO_MANY_FILES(24, "too many open files"),

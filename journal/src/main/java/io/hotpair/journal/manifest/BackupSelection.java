@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The manifest that a reader uses: the newest one whose files all exist. A copy that was made while
@@ -25,7 +24,6 @@ import org.jspecify.annotations.NullMarked;
  * @param warning present if the directory shows that the backup had a later state. Show it to the
  *     user.
  */
-@NullMarked
 public record BackupSelection(BackupManifest manifest, Optional<String> warning) {
   private static final Pattern SEGMENT = Pattern.compile("[0-9]{15}-([0-9]{15})\\.gz");
 

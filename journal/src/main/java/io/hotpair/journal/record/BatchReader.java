@@ -3,13 +3,11 @@ package io.hotpair.journal.record;
 import io.hotpair.journal.sbe.RecordKind;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Reads the operations that a {@link BatchWriter} has packed. The accessors refer to the current
  * one.
  */
-@NullMarked
 public final class BatchReader extends PackReader implements RecordFields {
   private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
   private final RecordWriter writer = new RecordWriter();

@@ -1,13 +1,11 @@
 package io.hotpair.journal.record;
 
 import io.hotpair.journal.sbe.RecordKind;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Packs consecutive operations of one epoch into a batch, for the journal or for the standbys. The
  * operations may be from different sessions. Not thread-safe. It does not allocate.
  */
-@NullMarked
 public final class BatchWriter extends PackWriter {
   /** A batch of this length fills one datagram at the default MTU, with a signature. */
   private static final int MAX_LENGTH = 1344;

@@ -8,10 +8,8 @@ import static io.hotpair.journal.record.OutputPackLayout.HAS_PREVIOUS_EPOCH;
 import static io.hotpair.journal.record.OutputPackLayout.HAS_STREAM;
 
 import org.agrona.DirectBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /** Reads the outputs that an {@link OutputPackWriter} has packed. */
-@NullMarked
 public final class OutputPackReader extends PackReader {
   private final OutputRecord output = new OutputRecord();
 

@@ -8,13 +8,11 @@ import static io.hotpair.journal.record.OutputPackLayout.HAS_PREVIOUS_EPOCH;
 import static io.hotpair.journal.record.OutputPackLayout.HAS_STREAM;
 
 import java.util.Arrays;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Packs outputs, for storage or for a subscriber. A pack stores only what differs from one output
  * to the next. Not thread-safe. It does not allocate.
  */
-@NullMarked
 public final class OutputPackWriter extends PackWriter {
   // The fields of the last output in the pack.
   private long madeBy;

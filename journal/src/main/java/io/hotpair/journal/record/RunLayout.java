@@ -3,7 +3,6 @@ package io.hotpair.journal.record;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The encoding of a run: consecutive operations of one session that share a timestamp (T4). The
@@ -11,7 +10,6 @@ import org.jspecify.annotations.NullMarked;
  * Each has twice its length as a varint, a zero for the difference in time, and its payload. A run
  * therefore enters and leaves a batch with one copy.
  */
-@NullMarked
 public final class RunLayout {
   /** The maximum length of the header of an operation that is not its run's first. */
   public static final int MAX_HEADER_LENGTH = 3;

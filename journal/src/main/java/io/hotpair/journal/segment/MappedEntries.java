@@ -7,7 +7,6 @@ import net.openhft.chronicle.wire.Wires;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Finds the entries in the mapping of a segment's data file. Not thread-safe.
@@ -19,7 +18,6 @@ import org.jspecify.annotations.NullMarked;
  * <p>The index consists of arrays of file positions, each at the end of a metadata entry. The root
  * follows the file's header and points to the leaves, which point to every 1024th entry.
  */
-@NullMarked
 final class MappedEntries {
   static final long NONE = -1;
 

@@ -7,13 +7,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The directories in which a node copies its deleted segments. Another process reads segments by
  * name, so it needs these to tell a deletion from pruning or damage.
  */
-@NullMarked
 public final class RewriteDrafts {
   private static final String PREFIX = DurableFiles.ASIDE_PREFIX + "rewritten-";
   private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(5);

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * thread nor a deletion can take away the memory that it reads. Chronicle's tailer is not used,
  * because it needs the files' names. Not thread-safe.
  */
-@NullMarked
 public final class SegmentTailer implements AutoCloseable {
   private static final int INITIAL_FRAME_BYTES = 4096;
 

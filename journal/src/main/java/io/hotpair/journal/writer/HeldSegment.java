@@ -11,13 +11,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.CloseHelper;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Keeps a segment's files open, and writes them again if they are deleted. The segment is sealed
  * before that, so one copy is final. Only {@link #data} and {@link #isSealed} are thread-safe.
  */
-@NullMarked
 final class HeldSegment implements AutoCloseable {
   private final Path directory;
   private final Volume volume;

@@ -16,7 +16,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  * deletion does not affect them. Thread-safe, but a segment must be released, taken or rewritten
  * only under {@link WritableSegments#rewritingLock}.
  */
-@NullMarked
 final class HeldSegments implements AutoCloseable {
   /** A journal that is kept has thousands of segments. */
   private static final int MAX_HELD = 1024;

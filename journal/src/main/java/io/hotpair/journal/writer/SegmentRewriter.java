@@ -10,14 +10,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Notices if something deletes the segments of an open journal, and writes the held ones again. Use
  * it on one thread at a time, and not on the owner thread.
  */
-@NullMarked
 final class SegmentRewriter {
   /**
    * Older segments are checked less often. A cleaner that reaches them usually reaches these too.

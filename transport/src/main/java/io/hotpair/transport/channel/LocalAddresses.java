@@ -14,12 +14,10 @@ import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Asks the kernel about this host's addresses. It sends nothing, but may wait for a name server.
  */
-@NullMarked
 public final class LocalAddresses {
   private static final String LOOPBACK = "127.0.0.1";
 

@@ -1,10 +1,8 @@
 package io.hotpair.transport.channel;
 
 import io.aeron.exceptions.AeronEvent;
-import org.jspecify.annotations.NullMarked;
 
 /** Reports that a process has followed a change of its host's interface or address (N6). */
-@NullMarked
 public final class SocketsReopenedEvent extends AeronEvent {
   private static final long serialVersionUID = 1L;
 

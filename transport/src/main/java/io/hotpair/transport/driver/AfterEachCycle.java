@@ -2,10 +2,8 @@ package io.hotpair.transport.driver;
 
 import java.util.function.IntSupplier;
 import org.agrona.concurrent.IdleStrategy;
-import org.jspecify.annotations.NullMarked;
 
 /** Runs a task on one of a driver's threads, which calls its idle strategy after every cycle. */
-@NullMarked
 record AfterEachCycle(IdleStrategy strategy, IntSupplier task) implements IdleStrategy {
   @Override
   public void idle(int workCount) {

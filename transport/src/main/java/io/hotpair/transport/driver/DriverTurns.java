@@ -9,14 +9,12 @@ import java.util.function.LongSupplier;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.CompositeAgent;
 import org.agrona.concurrent.NanoClock;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Runs the sender, the receiver and the conductor of an invoked driver in the order that an
  * operation needs: send, poll, receive, and only then the bookkeeping. The caller holds the
  * invoker's monitor.
  */
-@NullMarked
 final class DriverTurns {
   /** A stream of lone datagrams puts the conductor off for at most this many calls. */
   private static final int MAX_POSTPONEMENTS = 4;

@@ -5,14 +5,12 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentTerminationException;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Runs an agent of Aeron on the application's threads. Agrona's invoker stops for good, without a
  * word, once it meets an interrupt. This one carries on, and leaves the interrupt to the
  * application. It also lets only one thread in at a time, because any thread may close a client.
  */
-@NullMarked
 final class SteadyInvoker extends AgentInvoker {
   private final AgentInvoker owner;
   private final ErrorHandler errorHandler;

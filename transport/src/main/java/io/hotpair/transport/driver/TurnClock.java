@@ -1,13 +1,11 @@
 package io.hotpair.transport.driver;
 
 import org.agrona.concurrent.NanoClock;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The clock of an invoked driver. Its three agents would each read the time in every turn, so the
  * invoking thread lends them its own reading. Guarded by the driver's invoker.
  */
-@NullMarked
 final class TurnClock implements NanoClock {
   private long nowNs = System.nanoTime();
   private boolean isHeld;

@@ -7,13 +7,11 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.agrona.ErrorHandler;
 import org.agrona.LangUtil;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Runs a blocking call of Aeron on a thread that nobody interrupts. Aeron closes its client, and so
  * every stream of a shared driver, if a thread is interrupted while it waits for the driver.
  */
-@NullMarked
 public final class Uninterrupted {
   private static final ThreadLocal<Boolean> IS_IN_HANDLER = new ThreadLocal<>();
 

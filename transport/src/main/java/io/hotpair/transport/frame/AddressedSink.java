@@ -4,13 +4,11 @@ import java.util.Map;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Has a stream for each receiver, and writes to the one that was addressed last. All streams have
  * the same lengths. Not thread-safe. It does not allocate.
  */
-@NullMarked
 public final class AddressedSink implements FrameSink {
   private final Int2ObjectHashMap<FrameSink> byId = new Int2ObjectHashMap<>();
   private final FrameSink[] all;

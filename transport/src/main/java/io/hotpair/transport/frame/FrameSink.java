@@ -1,13 +1,11 @@
 package io.hotpair.transport.frame;
 
 import org.agrona.DirectBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The sending end of one stream, to which a publisher writes encoded frames. Production code uses
  * an Aeron publication, and the simulator supplies its own implementation. Not thread-safe.
  */
-@NullMarked
 public interface FrameSink extends AutoCloseable {
   /** The address of all receivers. */
   int ALL = -1;

@@ -5,10 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /** Finds the control groups of this process, in either version of cgroups. */
-@NullMarked
 public final class Cgroups {
   private Cgroups() {}
 

@@ -7,13 +7,11 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The memory limits of a container or a systemd unit. The kernel charges a process's shared memory
  * to them, and kills the process when they are reached, however large /dev/shm is. Thread-safe.
  */
-@NullMarked
 public final class MemoryLimit {
   public static final MemoryLimit NONE = new MemoryLimit(Path.of("/"), List.of());
 

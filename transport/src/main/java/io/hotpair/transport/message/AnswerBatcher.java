@@ -5,14 +5,12 @@ import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.sbe.AnswerBatchEncoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import org.agrona.DirectBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Puts the answers of all sessions on one stream into batches. It stays in the processor's cache,
  * whereas a batch for each of a thousand sessions would not. A batch holds the answers of one
  * session. Only the thread that answers operations may add to it or flush it.
  */
-@NullMarked
 public final class AnswerBatcher {
   private static final int MAX_DISTANCE = 0xFFFF;
 

@@ -3,10 +3,8 @@ package io.hotpair.transport.message;
 import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.sbe.AnswerStatus;
 import org.agrona.DirectBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /** Sends answers to one client without blocking. Not thread-safe. */
-@NullMarked
 public interface AnswerSender extends AutoCloseable {
   /**
    * Sends one answer. With the status OK, it may wait in a batch until {@link #flush} is called.

@@ -7,14 +7,12 @@ import io.hotpair.transport.sbe.AnswerStatus;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes one node's messages to one session or subscriber, and writes them to an open stream. Only
  * the first message allocates.
  */
-@NullMarked
 public final class AnswerWriter implements AnswerSender {
   public static final int PREFIX_LENGTH =
       MessageHeaderEncoder.ENCODED_LENGTH

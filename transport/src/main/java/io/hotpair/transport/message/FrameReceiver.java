@@ -6,14 +6,12 @@ import io.aeron.logbuffer.Header;
 import io.aeron.protocol.DataHeaderFlyweight;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The receiving end of one stream, without a media driver. Each frame passes the same cluster
  * filter, frame checks and decoders as a frame from an Aeron subscription. Not thread-safe.
  */
-@NullMarked
 public final class FrameReceiver {
   private final DataHeaderFlyweight fields =
       new DataHeaderFlyweight(new UnsafeBuffer(new byte[DataHeaderFlyweight.HEADER_LENGTH]));

@@ -3,14 +3,12 @@ package io.hotpair.transport.message;
 import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * What the clients have told a node about the sessions and subscribers that it sends to. The thread
  * that reads the clients' messages writes this table, and each {@link AnswerWriter} reads its own
  * entry. An entry exists only while a writer uses it. Thread-safe.
  */
-@NullMarked
 public final class Recipients {
   /** A lost request to resume, or a client that has died, stops the messages only for this long. */
   public static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);

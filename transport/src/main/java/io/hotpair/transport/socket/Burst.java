@@ -5,14 +5,12 @@ import io.hotpair.transport.keys.DatagramSeal;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Consecutive datagrams of one stream that leave in one system call (N4). The bytes stay in the
  * stream's term until then. A burst begins only if the term already has another frame, so no
  * datagram waits for company (T1). Use it only on the sender thread. It does not allocate.
  */
-@NullMarked
 final class Burst {
   /** Half of the smallest MTU. No burst begins with a shorter datagram. */
   static final int MIN_DATAGRAM_LENGTH = 256;

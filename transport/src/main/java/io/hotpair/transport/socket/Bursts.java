@@ -8,14 +8,12 @@ import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.LangUtil;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Completes and sends the bursts that a driver's streams have begun. Aeron's sender takes one
  * datagram from each stream in a duty cycle, so this class runs after each cycle. Use it only on
  * the sender thread. It does not allocate in the steady state.
  */
-@NullMarked
 public final class Bursts {
   /** Aeron has no API to serve one stream. {@code SupportedLibraries} fixes its version. */
   private static final MethodHandle SEND =

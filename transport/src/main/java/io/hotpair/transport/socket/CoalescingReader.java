@@ -6,7 +6,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * one at a time (N4). The kernel states their length, because a network card also merges datagrams
  * that no burst has padded. Not thread-safe. It allocates only for a new source.
  */
-@NullMarked
 final class CoalescingReader {
   // The offsets in a struct msghdr, which its iovec, control message and address follow.
   private static final int NAME = 0;

@@ -1,7 +1,5 @@
 package io.hotpair.transport.socket;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * How many bytes a receiver lets its sender have in flight (N5). A window that exceeds a narrow
  * link's queue loses much of each burst, and the link then carries mostly retransmissions.
@@ -11,7 +9,6 @@ import org.jspecify.annotations.NullMarked;
  * by two, and so on, so that it stays near a link's limit, but recovers quickly from a random loss.
  * Not thread-safe.
  */
-@NullMarked
 final class CongestionWindow {
   private static final int INITIAL_LENGTH = 64 << 10;
   private static final int MIN_DATAGRAMS = 8;

@@ -7,7 +7,6 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.function.BooleanSupplier;
 import org.agrona.collections.Long2ObjectHashMap;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Use it only on the receiver thread. It allocates once for each stream.
  */
-@NullMarked
 final class DeclinedStreams {
   /** Marks a status message. Aeron does not use this bit. */
   static final byte FLAG = 0x04;

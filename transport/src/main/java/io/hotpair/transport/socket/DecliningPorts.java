@@ -4,12 +4,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Which of a driver's ports decline their optional streams ({@link DeclinedStreams}). Thread-safe.
  */
-@NullMarked
 public final class DecliningPorts {
   private final Map<Integer, AtomicBoolean> ports = new ConcurrentHashMap<>();
 

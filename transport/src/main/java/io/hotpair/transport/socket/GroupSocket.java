@@ -11,7 +11,6 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
 import java.util.Optional;
 import org.agrona.CloseHelper;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * interface's index, which a recreated interface does not keep. Java cannot leave the group on an
  * interface that has gone, so the endpoint needs new sockets.
  */
-@NullMarked
 final class GroupSocket {
   /** Its methods run on the thread that uses the sockets. */
   interface Endpoint {

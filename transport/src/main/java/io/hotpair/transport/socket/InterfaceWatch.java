@@ -18,7 +18,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.ErrorHandler;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * address in its subnet (N6). A background thread looks at the interfaces, and the threads that use
  * the sockets replace them. Thread-safe.
  */
-@NullMarked
 public final class InterfaceWatch implements AutoCloseable {
   private static final long INTERVAL_MS = 500;
 

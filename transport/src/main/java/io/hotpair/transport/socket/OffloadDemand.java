@@ -1,7 +1,5 @@
 package io.hotpair.transport.socket;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * Decides whether receive offload pays for a socket. Only JNA can read with the offload, and that
  * slows every read. The offload saves a system call for each datagram that arrives in a burst.
@@ -9,7 +7,6 @@ import org.jspecify.annotations.NullMarked;
  * <p>The decision follows each window of datagrams. Between its two limits it stays as it is, so
  * that a short backlog switches nothing. Not thread-safe.
  */
-@NullMarked
 final class OffloadDemand {
   static final int WINDOW = 256;
   static final int WORTHWHILE = WINDOW / 4;

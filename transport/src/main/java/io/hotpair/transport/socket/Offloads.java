@@ -7,10 +7,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
-import org.jspecify.annotations.NullMarked;
 
 /** Tests whether this host can move several datagrams in one system call (N4). */
-@NullMarked
 public final class Offloads {
   private static final int DATAGRAMS = 4;
   private static final int TIMEOUT_MS = 1000;

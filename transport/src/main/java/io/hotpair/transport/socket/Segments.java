@@ -5,7 +5,6 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import java.nio.ByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The datagrams of one burst, laid out for a send with segmentation offload. The kernel cuts at a
@@ -15,7 +14,6 @@ import org.jspecify.annotations.NullMarked;
  * padding follows the signature, and is removed before any check. Receivers that cannot remove it
  * get the same datagrams one at a time. Not thread-safe. It does not allocate.
  */
-@NullMarked
 final class Segments {
   /** Marks a status message whose sender removes padding. Aeron does not use this flag. */
   static final byte ACCEPTED_FLAG = 0x02;

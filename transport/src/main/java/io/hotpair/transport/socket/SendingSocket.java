@@ -4,11 +4,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** A socket that can send a burst in one call. Not thread-safe. It does not allocate. */
-@NullMarked
 final class SendingSocket implements AutoCloseable {
   private final DatagramChannel channel;
   private final int descriptor;

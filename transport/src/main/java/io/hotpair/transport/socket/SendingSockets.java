@@ -7,10 +7,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import org.agrona.CloseHelper;
 import org.agrona.collections.Int2ObjectHashMap;
-import org.jspecify.annotations.NullMarked;
 
 /** An endpoint's shared socket, and one more for each destination that has filled it. */
-@NullMarked
 final class SendingSockets implements Destinations.Sockets {
   private final Int2ObjectHashMap<SendingSocket> separateSockets = new Int2ObjectHashMap<>();
   private final ProtocolFamily family;

@@ -7,10 +7,8 @@ import java.net.UnknownHostException;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
-import org.jspecify.annotations.NullMarked;
 
 /** Decodes the source addresses that the kernel writes, and caches them. Not thread-safe. */
-@NullMarked
 final class Sources {
   /** The length of a struct sockaddr_in6, which also has room for a struct sockaddr_in. */
   static final int LENGTH = 28;

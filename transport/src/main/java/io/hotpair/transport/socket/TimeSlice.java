@@ -6,14 +6,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Asks Linux for a short time slice. From Linux 6.12 on, a waking thread with a shorter slice than
  * the running thread's takes the core at once. Its share of the core stays the same, and it needs
  * no privilege. Earlier kernels ignore the value.
  */
-@NullMarked
 final class TimeSlice {
   /** The shortest slice that the kernel grants. */
   static final int SLICE_NS = 100_000;

@@ -11,14 +11,12 @@ import java.lang.reflect.Method;
 import java.nio.channels.DatagramChannel;
 import java.util.Objects;
 import org.agrona.LangUtil;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The system calls for UDP offloads, which Java lacks. They need 64-bit Linux, JNA's native library
  * and the export of {@code sun.nio.ch}. Without any of these, a call moves one datagram (N4).
  */
-@NullMarked
 final class UdpCalls {
   static final int SOL_UDP = 17;
 

@@ -21,11 +21,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentInvoker;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Owns the Aeron publications and the subscription of one or more clients. Not thread-safe. */
-@NullMarked
 final class AeronClientStreams implements ClientStreams {
   private static final long RESOLVE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
   private static final long MIN_FREE_BYTES = 96 << 20;

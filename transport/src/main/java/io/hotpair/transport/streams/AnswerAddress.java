@@ -7,11 +7,9 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Finds a client's next address, once its host has lost the current one (N6). Not thread-safe. */
-@NullMarked
 final class AnswerAddress {
   private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 

@@ -19,7 +19,6 @@ import java.io.File;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.agrona.DirectBuffer;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * address share it (G3). Any thread may send, and never waits. The thread of the Aeron client opens
  * and closes the publication, because that reads files and takes the client's lock.
  */
-@NullMarked
 final class AnswerStream {
   /**
    * The delay before a retry when the driver has no counter, file descriptor or memory for the

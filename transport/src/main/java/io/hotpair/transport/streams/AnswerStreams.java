@@ -8,13 +8,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * A node's open {@link AnswerStream}s of one purpose, by the client's address. A stream stays open
  * for as long as a recipient uses it. Thread-safe.
  */
-@NullMarked
 final class AnswerStreams {
 
   private static final class Entry {

@@ -9,13 +9,11 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Finds out why a channel cannot be opened, by looking at the host. The driver passes on only the
  * system's text, whose language depends on the locale.
  */
-@NullMarked
 final class ChannelAdvice {
   private static final String GENERAL = "check the addresses and ports in the settings";
   private static final String UNICAST =

@@ -3,14 +3,12 @@ package io.hotpair.transport.streams;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameSink;
 import io.hotpair.transport.frame.Reassembly;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The network under {@link SharedStreams}: one stream to all nodes, and one address for their
  * messages. Production code uses Aeron, and the simulator supplies its own implementation. Not
  * thread-safe.
  */
-@NullMarked
 public interface ClientStreams extends AutoCloseable {
   /**
    * Returns a sink on the stream to all nodes. It stays valid until these streams are closed, and

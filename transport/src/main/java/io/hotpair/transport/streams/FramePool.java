@@ -4,14 +4,12 @@ import io.aeron.logbuffer.Header;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Supplies the copies of received frames, and counts their memory. It allocates only while more
  * frames wait than ever before. Not thread-safe.
  */
-@NullMarked
 final class FramePool {
   private static final int MIN_CAPACITY = 128;
   private static final long MAX_FREE_BYTES = 8 << 20;

@@ -4,14 +4,12 @@ import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.message.IngressPublisher;
 import io.hotpair.transport.message.Recipients;
 import io.hotpair.transport.streams.FramePool.Frame;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The received frames that one client has not polled yet. It also decides when to ask the nodes to
  * pause, because a shared stream cannot hold one client's frames back. Not thread-safe.
  */
-@NullMarked
 final class Inbox {
   private enum State {
     FLOWING,

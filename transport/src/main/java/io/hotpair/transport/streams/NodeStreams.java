@@ -4,13 +4,11 @@ import io.hotpair.transport.message.AnswerSender;
 import io.hotpair.transport.message.CatchUpPublisher;
 import io.hotpair.transport.message.ControlPublisher;
 import io.hotpair.transport.message.RecordPublisher;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The streams that a node's pipeline uses. {@link NodeTransport} and the simulator's network
  * implement this interface.
  */
-@NullMarked
 public interface NodeStreams {
   /** Returns the publisher for control messages. */
   ControlPublisher control();

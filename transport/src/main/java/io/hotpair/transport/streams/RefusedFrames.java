@@ -7,14 +7,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The session messages that a full stream has refused, such as keep-alives and requests to close.
  * They go first when there is room again. Busy sessions retry all the time, and would otherwise
  * take every free byte (L5). Not thread-safe.
  */
-@NullMarked
 final class RefusedFrames {
   /** Several for each session that a cluster allows. A repeated message counts once. */
   static final int CAPACITY = 8192;

@@ -22,7 +22,6 @@ import org.agrona.collections.ArrayListUtil;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe, because a shutdown hook may close one client while another is being polled.
  */
-@NullMarked
 public final class SharedStreams {
   /**
    * The memory for the frames that wait, in bytes.

@@ -9,7 +9,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 import org.agrona.BufferUtil;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Allocates the pages of a stream's sparse terms, in steps on the Aeron client's thread. The duty
@@ -18,7 +17,6 @@ import org.jspecify.annotations.NullMarked;
  * <p>Aeron's own option, {@code sparse=false}, would allocate them all at once in the driver. That
  * would stall a serving node whenever its peer restarts.
  */
-@NullMarked
 final class TermToucher implements BooleanSupplier {
   private static final int STEP_BYTES = 256 << 10;
 

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Copies the committed history of a running node or observer into a directory. A backup runs on the
@@ -27,7 +26,6 @@ import org.jspecify.annotations.NullMarked;
  * <p>Each run adds only what is new. If a run fails or is killed, the results of earlier runs stay
  * valid. Not thread-safe, except that any thread may call {@link #stop}.
  */
-@NullMarked
 public final class Backup implements AutoCloseable {
   private final BackupListener listener;
   private final List<ClusterBackup> clusters = new ArrayList<>();

@@ -11,11 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The options of a {@link Backup}. Not thread-safe. */
-@NullMarked
 public final class BackupContext {
   /** The default for {@link #maxBytesPerSecond}, which is 100 MiB. */
   public static final long DEFAULT_MAX_BYTES_PER_SECOND = 100L << 20;

@@ -3,14 +3,12 @@ package io.hotpair.engine.backup;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.util.Locale;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Signals that a backup or a restore failed. The message gives the cause, the impact and the
  * remedy.
  */
-@NullMarked
 public final class BackupException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -1,13 +1,10 @@
 package io.hotpair.engine.backup;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * Receives the progress and the results of a {@link Backup}. The methods are called on the thread
  * that runs the backup. An exception from a method ends the run and propagates to the run's caller.
  * The backup stays valid.
  */
-@NullMarked
 public interface BackupListener {
   /** Called about once a second during a long run, with the progress of the current task. */
   default void onProgress(CopyProgress progress) {}

@@ -2,7 +2,6 @@ package io.hotpair.engine.backup;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The result of one backup run for one cluster.
@@ -19,7 +18,6 @@ import org.jspecify.annotations.NullMarked;
  * @param missedOutputs the positions in the output log that the node pruned before this run could
  *     copy them.
  */
-@NullMarked
 public record BackupResult(
     String cluster,
     Path directory,

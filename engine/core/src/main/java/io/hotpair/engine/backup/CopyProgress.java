@@ -1,7 +1,5 @@
 package io.hotpair.engine.backup;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * The progress of one task of a backup or a restore.
  *
@@ -10,5 +8,4 @@ import org.jspecify.annotations.NullMarked;
  * @param fraction the completed fraction of the task, from 0 to 1.
  * @param bytes the uncompressed bytes that this run has processed so far, in all tasks.
  */
-@NullMarked
 public record CopyProgress(String cluster, String task, double fraction, long bytes) {}

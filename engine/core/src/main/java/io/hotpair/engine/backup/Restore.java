@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Fills the empty directories of a new cluster from a backup. Afterwards, start all nodes and the
@@ -30,7 +29,6 @@ import org.jspecify.annotations.NullMarked;
  * cluster. A subscriber whose position is at or before the restore point can continue. A subscriber
  * with a later position is stopped.
  */
-@NullMarked
 public final class Restore {
   private final RestoreContext context;
   private final List<NodeDirectory> directories = new ArrayList<>();

@@ -9,11 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The options of a {@link Restore}. Not thread-safe. */
-@NullMarked
 public final class RestoreContext {
   /**
    * A value for {@link #restoreId} that starts a new restore with a new id. With this value, the

@@ -2,7 +2,6 @@ package io.hotpair.engine.backup;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The result of a restore.
@@ -13,7 +12,6 @@ import org.jspecify.annotations.NullMarked;
  * @param warnings one message for each incomplete backup, of which the restore used an earlier,
  *     complete state, and for each link that needs attention. Show these messages to the operator.
  */
-@NullMarked
 public record RestoreResult(
     String restoreId,
     List<RestoredCluster> clusters,

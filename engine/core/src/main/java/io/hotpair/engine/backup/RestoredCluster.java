@@ -1,7 +1,6 @@
 package io.hotpair.engine.backup;
 
 import java.time.Instant;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The result of a restore for one cluster.
@@ -16,7 +15,6 @@ import org.jspecify.annotations.NullMarked;
  * @param backupSequence the sequence number of the last record in the backup.
  * @param backupTime the time up to which the backup contains every committed record.
  */
-@NullMarked
 public record RestoredCluster(
     String name,
     long clusterId,

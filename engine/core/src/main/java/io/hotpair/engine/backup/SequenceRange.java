@@ -1,14 +1,11 @@
 package io.hotpair.engine.backup;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * A range of sequence numbers.
  *
  * @param first the first sequence number, inclusive.
  * @param last the last sequence number, inclusive.
  */
-@NullMarked
 public record SequenceRange(long first, long last) {
   @Override
   public String toString() {

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Brings existing state into a new cluster. An import writes a backup that contains only a snapshot
@@ -35,7 +34,6 @@ import org.jspecify.annotations.NullMarked;
  * Restore.run(new RestoreContext().from(backup).node(node0).node(node1).watchdog(watchdog));
  * }</pre>
  */
-@NullMarked
 public final class StateImport {
   /** The subdirectory of the backup's snapshots that holds the snapshot until it is proven. */
   private static final String UNPROVEN = ".import";

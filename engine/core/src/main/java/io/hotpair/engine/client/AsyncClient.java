@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * A thread-safe client that returns futures. It runs a {@link HotpairClient} on its own thread, and
@@ -35,7 +34,6 @@ import org.jspecify.annotations.NullMarked;
  * <p>Cancelling a future withdraws the request if it is still queued. The caller cannot tell
  * whether the request was withdrawn in time.
  */
-@NullMarked
 public interface AsyncClient extends AutoCloseable {
   /**
    * Starts a client with an anonymous session and default options. See {@link

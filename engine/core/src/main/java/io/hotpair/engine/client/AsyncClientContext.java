@@ -6,11 +6,9 @@ import io.hotpair.engine.kernel.client.TimelineFilter;
 import java.util.Objects;
 import java.util.function.Function;
 import org.agrona.ErrorHandler;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The options of an {@link AsyncClient}. Not thread-safe. */
-@NullMarked
 public final class AsyncClientContext {
   Settings settings = Settings.defaults();
   @Nullable String sessionName;

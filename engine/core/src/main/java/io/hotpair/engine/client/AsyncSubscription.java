@@ -11,14 +11,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The result of {@link AsyncClient#subscribe}: a {@link StreamFollower} on its own thread.
  * Thread-safe.
  */
-@NullMarked
 public final class AsyncSubscription implements AutoCloseable {
   private static final long MAX_BACKOFF_NS = TimeUnit.SECONDS.toNanos(5);
 

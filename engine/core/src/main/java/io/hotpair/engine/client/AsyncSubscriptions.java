@@ -5,11 +5,9 @@ import io.hotpair.engine.kernel.client.TimelineFilter;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.agrona.ErrorHandler;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The subscriptions of one {@link AsyncClient}, which end with it. Thread-safe. */
-@NullMarked
 final class AsyncSubscriptions {
   private final List<AsyncSubscription> running = new CopyOnWriteArrayList<>();
 

@@ -1,7 +1,6 @@
 package io.hotpair.engine.client;
 
 import java.time.Duration;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  *     cluster every second, so up to two seconds are normal.
  * @param problem the problem that keeps requests from completing, with its remedy, or null.
  */
-@NullMarked
 public record ClientStatus(State state, int pending, Duration silence, @Nullable String problem) {
   /** The client's lifecycle. The last three states are final. */
   public enum State {

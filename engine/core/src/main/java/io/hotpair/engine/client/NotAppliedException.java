@@ -1,13 +1,11 @@
 package io.hotpair.engine.client;
 
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Signals that a request had no effect on any node, and never will. It is safe to retry the
  * request.
  */
-@NullMarked
 public final class NotAppliedException extends RequestException {
   private static final long serialVersionUID = 1;
 

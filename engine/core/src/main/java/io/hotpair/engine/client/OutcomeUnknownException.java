@@ -2,7 +2,6 @@ package io.hotpair.engine.client;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  * operation again can apply it twice. Wait for its {@link #outcome} instead, or repeat {@link
  * AsyncClient#submitOnce} with the same request id.
  */
-@NullMarked
 public final class OutcomeUnknownException extends RequestException {
   private static final long serialVersionUID = 1;
 

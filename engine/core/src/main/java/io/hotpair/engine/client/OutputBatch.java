@@ -1,7 +1,6 @@
 package io.hotpair.engine.client;
 
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The outputs for one transaction.
@@ -12,7 +11,6 @@ import org.jspecify.annotations.NullMarked;
  * @param outputs one or more outputs, in stream order. They are copies, which the sink may keep.
  * @param clusterId the id of the cluster that sent the outputs. See {@link OutputSink#clusterId}.
  */
-@NullMarked
 public record OutputBatch(StreamPosition after, List<Output> outputs, long clusterId) {
   /**
    * Copies the list.

@@ -1,7 +1,5 @@
 package io.hotpair.engine.client;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * The application's side of a {@link TransactionalSubscriber}. A sink is a store that commits
  * outputs and the subscriber's position atomically. All methods run on the subscriber's thread, and
@@ -11,7 +9,6 @@ import org.jspecify.annotations.NullMarked;
  * that position. If a commit failed, its outputs are therefore delivered again. If a commit
  * succeeded despite the exception, its outputs are not delivered again.
  */
-@NullMarked
 public interface OutputSink {
   /**
    * Reads the committed position from the store, not from a copy in memory.

@@ -2,7 +2,6 @@ package io.hotpair.engine.client;
 
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.SystemEpochNanoClock;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * An application instance's claim to an owner's outputs. If several clients or subscribers want the
@@ -13,7 +12,6 @@ import org.jspecify.annotations.NullMarked;
  * {@link FollowerContext#claim}. A new connection then replaces the instance's earlier connections,
  * but never an instance that started later. Thread-safe.
  */
-@NullMarked
 public final class OwnerClaim {
   private final AtomicLong startedNs = new AtomicLong(new SystemEpochNanoClock().nanoTime());
 

@@ -1,7 +1,6 @@
 package io.hotpair.engine.client;
 
 import io.hotpair.engine.kernel.model.Lineage;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The last output that a state had published when it answered a query. The answer reflects that
@@ -14,7 +13,6 @@ import org.jspecify.annotations.NullMarked;
  * @param epoch the output's {@link Output#epoch}, or 0 if there was none.
  * @param clusterId the cluster that has answered, as in {@link StreamFollower#clusterId}.
  */
-@NullMarked
 public record QueryPosition(String stream, long owner, long number, long epoch, long clusterId) {
   /**
    * Returns the part of the cluster id that a restore keeps, as {@link StreamFollower#lineage}

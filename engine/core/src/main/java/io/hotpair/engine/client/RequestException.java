@@ -1,6 +1,5 @@
 package io.hotpair.engine.client;
 
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,7 +8,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>These exceptions have no stack trace, because it would only show the client's own thread.
  */
-@NullMarked
 public abstract sealed class RequestException extends RuntimeException
     permits NotAppliedException, OutcomeUnknownException, ResponseUnavailableException {
   private static final long serialVersionUID = 1;

@@ -2,11 +2,9 @@ package io.hotpair.engine.client;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The service's response to an operation or a query. Immutable. */
-@NullMarked
 public final class Response {
   private final long clientSequence;
   private final long sequence;

@@ -1,13 +1,10 @@
 package io.hotpair.engine.client;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * Signals that an operation was applied, but its response is unavailable. The response was too long
  * or is no longer cached, or the client was fenced before the response arrived. Do not submit the
  * operation again.
  */
-@NullMarked
 public final class ResponseUnavailableException extends RequestException {
   private static final long serialVersionUID = 1;
 

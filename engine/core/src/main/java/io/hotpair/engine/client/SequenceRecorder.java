@@ -1,7 +1,5 @@
 package io.hotpair.engine.client;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * Stores an operation's client sequence before the operation is sent. After a crash, the next
  * process can then look up the operation's {@linkplain AsyncClient#outcome outcome}.
@@ -14,7 +12,6 @@ import org.jspecify.annotations.NullMarked;
  * stored entry with this client sequence or a higher one</b>, and then store the new entry. Entries
  * with lower numbers are final, because their operations are applied or in flight.
  */
-@NullMarked
 @FunctionalInterface
 public interface SequenceRecorder {
   /**

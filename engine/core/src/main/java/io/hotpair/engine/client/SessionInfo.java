@@ -1,7 +1,6 @@
 package io.hotpair.engine.client;
 
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The state of a session name at the time an {@link AsyncClient} opened that name. For an anonymous
@@ -13,7 +12,6 @@ import org.jspecify.annotations.NullMarked;
  * @param cachedResponses the latest responses to the applied operations, oldest first. The nodes
  *     keep at most {@code hotpair.session.window} responses.
  */
-@NullMarked
 public record SessionInfo(
     long generation, long lastClientSequence, List<Response> cachedResponses) {
   static final SessionInfo ANONYMOUS = new SessionInfo(0, 0, List.of());

@@ -1,7 +1,5 @@
 package io.hotpair.engine.client;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * A subscriber's position, which identifies the last output that the subscriber has processed.
  * Store both numbers.
@@ -10,7 +8,6 @@ import org.jspecify.annotations.NullMarked;
  * @param epoch the output's {@link Output#epoch}, which is used to detect a changed history. A
  *     value of 0 skips that check.
  */
-@NullMarked
 public record StreamPosition(long number, long epoch) {
   /** The position before a stream's first output. */
   public static final StreamPosition START = new StreamPosition(0, 0);

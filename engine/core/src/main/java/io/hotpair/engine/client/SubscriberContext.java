@@ -5,11 +5,9 @@ import io.hotpair.engine.config.Settings;
 import java.time.Duration;
 import java.util.Objects;
 import org.agrona.ErrorHandler;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The options of a {@link TransactionalSubscriber}. Not thread-safe. */
-@NullMarked
 public final class SubscriberContext {
   Settings settings = Settings.defaults();
   String stream = "";

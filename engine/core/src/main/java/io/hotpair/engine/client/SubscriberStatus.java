@@ -1,6 +1,5 @@
 package io.hotpair.engine.client;
 
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * @param failures the number of exceptions since the start.
  * @param problem why outputs are not being committed, or null.
  */
-@NullMarked
 public record SubscriberStatus(
     State state, @Nullable StreamPosition position, long failures, @Nullable String problem) {
   /** The subscriber's lifecycle. The last two states are final. */

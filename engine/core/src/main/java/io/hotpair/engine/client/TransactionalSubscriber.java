@@ -16,7 +16,6 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The position is stored only in the {@link OutputSink}. Thread-safe.
  */
-@NullMarked
 public final class TransactionalSubscriber implements AutoCloseable {
   /**
    * The approximate maximum size of a batch. A limit on the number of outputs is not enough,

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * SettingsException} if the value is not allowed. Addresses, files and rules that involve several
  * settings are checked when a process is launched. Use {@link #set} for settings without a method.
  */
-@NullMarked
 public final class SettingsBuilder {
   private Settings settings;
 

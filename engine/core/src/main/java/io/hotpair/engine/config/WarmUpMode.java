@@ -1,9 +1,6 @@
 package io.hotpair.engine.config;
 
-import org.jspecify.annotations.NullMarked;
-
 /** What a node warms up after it has started ({@code hotpair.warm.up}). */
-@NullMarked
 public enum WarmUpMode {
   /**
    * The failover code and the whole data path. The data path includes scratch instances of the

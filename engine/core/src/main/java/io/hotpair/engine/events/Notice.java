@@ -1,7 +1,5 @@
 package io.hotpair.engine.events;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * A warning that stays active while a condition needs an operator's attention.
  *
@@ -9,7 +7,6 @@ import org.jspecify.annotations.NullMarked;
  * @param text one human-readable line that gives the code, the state, its impact, and the action to
  *     take.
  */
-@NullMarked
 public record Notice(String key, String text) {
   /**
    * Returns the stable code at the start of the text, or {@link NoticeCode#OTHER} if the text has

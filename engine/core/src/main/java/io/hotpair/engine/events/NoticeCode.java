@@ -1,7 +1,5 @@
 package io.hotpair.engine.events;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * The stable code of a {@link Notice}, together with its runbook. In programs and alerts, match on
  * the code and not on the text. The text can change between releases, but a code is never renamed.
@@ -12,7 +10,6 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>The runbooks are published as {@code docs/notices.md}, which is generated from this enum.
  */
-@NullMarked
 public enum NoticeCode {
   // Failover and membership
   STANDBY_MISSING(

@@ -5,10 +5,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.NullMarked;
 
 /** Passes bytes to a thread that writes them, and drops lines while too many bytes wait. */
-@NullMarked
 final class OutputQueue extends OutputStream {
   static final int CAPACITY = 4 << 20;
   private static final long END_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);

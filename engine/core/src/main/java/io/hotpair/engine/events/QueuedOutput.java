@@ -7,7 +7,6 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * A print stream that never waits for its reader. A container runtime or journald can stop reading
@@ -20,7 +19,6 @@ import org.jspecify.annotations.NullMarked;
  * <p>A daemon thread writes the text as UTF-8. While 4 MiB are waiting, further lines are dropped.
  * A line then states their number, once the reader has resumed. Thread-safe.
  */
-@NullMarked
 public final class QueuedOutput extends PrintStream {
   private final OutputQueue queue;
 

@@ -1,7 +1,5 @@
 package io.hotpair.engine.replay;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * A change of a named session during a replay.
  *
@@ -11,7 +9,6 @@ import org.jspecify.annotations.NullMarked;
  * @param reason why a login was refused, or for a close the name of a {@link
  *     io.hotpair.engine.service.CloseReason} or RELEASED. It is empty for a login.
  */
-@NullMarked
 public record ReplaySession(
     Kind kind,
     long sessionId,

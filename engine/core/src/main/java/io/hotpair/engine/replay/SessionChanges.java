@@ -10,14 +10,12 @@ import io.hotpair.engine.service.CloseReason;
 import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.sbe.NameResult;
 import java.util.function.Consumer;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds what a record does to named sessions. The replicated state reports repeated requests too,
  * so this class compares each session with its state before the record. Not thread-safe.
  */
-@NullMarked
 final class SessionChanges {
   private final ReplicatedState state;
   private final Consumer<ReplaySession> listener;

@@ -36,7 +36,6 @@ import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.SystemNanoClock;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * One node of a cluster, embedded in your application. A replica recovers its state from its
@@ -148,7 +147,6 @@ public final class Replica implements AutoCloseable {
    * Starts a client of this replica's cluster, with an anonymous session and default options. See
    * {@link #client(AsyncClientContext)}.
    */
-  @NullMarked
   public AsyncClient client() {
     return client(new AsyncClientContext());
   }
@@ -163,7 +161,6 @@ public final class Replica implements AutoCloseable {
    * @return a new client. Closing the replica also closes the client.
    * @throws IllegalStateException if the replica is closed.
    */
-  @NullMarked
   public AsyncClient client(AsyncClientContext options) {
     return clients.open(options, settings, wiring.driver().directory());
   }
@@ -192,7 +189,6 @@ public final class Replica implements AutoCloseable {
    * This method does not wait for the replica's threads, and also works after a failure or {@link
    * #close}.
    */
-  @NullMarked
   public ReplicaStatus status() {
     return new ReplicaStatus(
         settings.nodeId,

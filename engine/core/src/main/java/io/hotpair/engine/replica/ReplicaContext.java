@@ -30,7 +30,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.IdleStrategy;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,7 +130,6 @@ public final class ReplicaContext {
    *     does not call the service, unless {@code hotpair.warm.up} is {@code full}. It then repeats
    *     the last operations in the journal.
    */
-  @NullMarked
   public ReplicaContext warmUpGenerator(@Nullable Supplier<OperationGenerator> value) {
     warmUpGenerator = value;
     return this;

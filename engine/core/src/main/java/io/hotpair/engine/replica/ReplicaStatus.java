@@ -10,7 +10,6 @@ import io.hotpair.engine.protocol.replica.ReplicaRole;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * view are consistent with each other, and {@code applied() <= committed() <= appended()}.
  * Immutable.
  */
-@NullMarked
 public final class ReplicaStatus {
   private final int nodeId;
   private final boolean isRunning;

@@ -2,7 +2,6 @@ package io.hotpair.engine.replica;
 
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Receives a replica's role changes. Use it, for example, to open a gateway on the primary or to
@@ -34,7 +33,6 @@ public interface RoleListener {
    * @param role the replica's role in the view.
    * @param view the new view. With fewer than two members, there is no standby.
    */
-  @NullMarked
   default void onViewChange(ReplicaRole role, View view) {}
 
   /**

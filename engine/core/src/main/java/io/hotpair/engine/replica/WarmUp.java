@@ -20,7 +20,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.agrona.IoUtil;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Warms up a client program, so that its first operations do not run uncompiled code. A node needs
@@ -30,7 +29,6 @@ import org.jspecify.annotations.NullMarked;
  * a scratch cluster inside this JVM. That cluster uses the loopback interface and a temporary
  * directory. The real cluster receives nothing, and does not have to be running.
  */
-@NullMarked
 public final class WarmUp {
   private static final Duration DEFAULT_LIMIT = Duration.ofSeconds(30);
   private static final String STREAM = "echo";

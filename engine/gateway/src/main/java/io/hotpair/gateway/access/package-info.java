@@ -3,7 +3,4 @@
  * FIX gateways. It also has what they share with the feed. This package knows no protocol, and
  * never contacts a cluster. It is not part of the public API.
  */
-@NullMarked
 package io.hotpair.gateway.access;
-
-import org.jspecify.annotations.NullMarked;

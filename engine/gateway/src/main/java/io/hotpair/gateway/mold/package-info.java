@@ -2,7 +2,4 @@
  * Publishes a public stream as MoldUDP64, with a re-request server. It stores nothing, and uses
  * only Hotpair's public API. docs/develop/feed.md specifies its behavior.
  */
-@NullMarked
 package io.hotpair.gateway.mold;
-
-import org.jspecify.annotations.NullMarked;

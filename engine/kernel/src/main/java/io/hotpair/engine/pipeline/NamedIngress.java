@@ -1,7 +1,6 @@
 package io.hotpair.engine.pipeline;
 
 import io.hotpair.engine.session.NamedSession;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>At most {@code hotpair.session.window} operations can be unanswered.
  */
-@NullMarked
 public interface NamedIngress extends InProcessIngress {
   /** Returned by {@link #tryOpen} when the name is open. */
   int OPEN = 2;

@@ -1,14 +1,11 @@
 package io.hotpair.engine.session;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * Lets a client look at an existing name before it opens the name, which fences the name's current
  * session. A gateway uses this to check a login first. To give up, close the client.
  *
  * <p>The methods are called from within the client's poll, and must not throw.
  */
-@NullMarked
 public interface NameGate {
   /**
    * Called with the name's current state. If another session opens the name before this client

@@ -1,7 +1,5 @@
 package io.hotpair.engine.session;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * A named session at the moment it was opened.
  *
@@ -17,7 +15,6 @@ import org.jspecify.annotations.NullMarked;
  * @param firstRedelivered the first client sequence whose cached answer is delivered again, or
  *     {@code lastApplied + 1} if there is none.
  */
-@NullMarked
 public record NamedSession(
     String name, long generation, long holderId, long lastApplied, long firstRedelivered) {
   /** Passed to {@link NamedSessionListener#onFenced} if the last client sequence is not known. */

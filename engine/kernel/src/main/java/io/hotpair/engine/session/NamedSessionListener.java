@@ -1,13 +1,10 @@
 package io.hotpair.engine.session;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * Receives the life-cycle events of a named session. The listeners of remote and in-process clients
  * both extend this interface. Every event except {@link #onNameOpened} ends the session, and a
  * session ends at most once.
  */
-@NullMarked
 public interface NamedSessionListener {
   /**
    * Called when the name is open, before any answer is delivered.

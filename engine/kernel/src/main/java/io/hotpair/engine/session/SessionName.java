@@ -1,7 +1,6 @@
 package io.hotpair.engine.session;
 
 import java.util.regex.Pattern;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  *     it.
  * @param answersAfter the client sequence after which cached answers are redelivered.
  */
-@NullMarked
 public record SessionName(String name, @Nullable NamedSession previous, long answersAfter) {
   /** The maximum length of a name. */
   public static final int MAX_LENGTH = 64;

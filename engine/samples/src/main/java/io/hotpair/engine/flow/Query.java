@@ -1,10 +1,8 @@
 package io.hotpair.engine.flow;
 
 import io.hotpair.engine.service.Sender;
-import org.jspecify.annotations.NullMarked;
 
 /** A query for a test, and its sender. */
-@NullMarked
 @SuppressWarnings("ArrayRecordComponent") // never compared or changed
 public record Query(Sender sender, byte[] bytes) {
   /** Precedes a query's length in a file of operations. */

@@ -8,14 +8,12 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import org.agrona.MutableDirectBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Generates the flow of one market in which market makers keep moving their quotes. It has only
  * limit orders and cancellations. The constants are fitted to the recorded orders that
  * benchmarks/README.md describes.
  */
-@NullMarked
 final class QuotedOrders implements OperationSource {
   private static final int SYMBOL = 1;
   private static final int MAX_RESTING = 1024;

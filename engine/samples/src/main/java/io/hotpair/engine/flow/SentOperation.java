@@ -10,10 +10,8 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /** An operation for a test, with its sender and the queries that precede it. */
-@NullMarked
 @SuppressWarnings("ArrayRecordComponent") // never compared or changed
 public record SentOperation(Sender sender, byte[] bytes, List<Query> queries) {
   /** Reads the rest of a source. */

@@ -5,11 +5,9 @@ import io.hotpair.engine.lab.harness.ClassArchive;
 import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
 
 /** Creates the class data archive that the {@code hotpair} script passes to the JVM. */
-@NullMarked
 @Command(
     name = "cache",
     description = {

@@ -12,13 +12,11 @@ import java.io.Writer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Runs a temporary cluster and a client in one process, so that the JVM loads the classes that real
  * nodes, watchdogs and clients need. {@code hotpair cache} records these classes.
  */
-@NullMarked
 final class TrainingRun {
   private final PrintWriter err = new PrintWriter(System.err, true, UTF_8);
   private final Path directory;

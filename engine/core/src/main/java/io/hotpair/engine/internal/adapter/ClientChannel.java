@@ -8,11 +8,9 @@ import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.message.AnswerSender;
 import io.hotpair.transport.sbe.AnswerStatus;
 import org.agrona.DirectBuffer;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The channel to one session or subscriber. One thread uses it at a time. */
-@NullMarked
 final class ClientChannel implements AnswerChannel {
   private final AnswerSender publisher;
   private final FollowedSites sites;

@@ -9,13 +9,11 @@ import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.transport.message.ControlPublisher;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Sends the watchdogs what the plans of a site switch and of a promotion need: a node's round trip
  * to the primary, and the time of its last record (X1, X2). Used on the sequencing thread.
  */
-@NullMarked
 final class SiteReporter {
   private static final long INTERVAL_NS = 100_000_000;
 

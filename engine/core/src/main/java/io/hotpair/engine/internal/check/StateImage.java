@@ -14,10 +14,8 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /** The frames of a snapshot in a temporary file, because a state may fill most of the heap. */
-@NullMarked
 final class StateImage {
   private final Path file;
   private final long[] byteCounts = new long[1 << Byte.SIZE];

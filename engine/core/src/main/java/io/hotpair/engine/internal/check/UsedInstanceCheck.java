@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.IoUtil;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * it, the service is not deterministic, or its snapshots are incomplete. Those faults have their
  * own checks, so this one reports nothing then.
  */
-@NullMarked
 public final class UsedInstanceCheck {
   /** The number of operations after which the check ends. */
   public static final int MAX_OPERATIONS = 1 << 16;

@@ -14,13 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The streams on which a driver's clients reach their clusters. On a polled driver, all clients
  * with the same addresses share one set (G3). Otherwise each client gets its own. Thread-safe.
  */
-@NullMarked
 public final class ClusterStreams {
   private static final int POLL_LIMIT = 1024;
 

@@ -3,10 +3,8 @@ package io.hotpair.engine.internal.counters;
 import io.aeron.Counter;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.NullMarked;
 
 /** Publishes what shows a lossy network, or offloads that do not work. Not thread-safe. */
-@NullMarked
 public final class NetworkCounters {
   private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 

@@ -7,13 +7,11 @@ import io.hotpair.engine.kernel.node.membership.PeerTimeouts;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Raises a notice on the primary if a joining node echoes its probes too late to be admitted. Only
  * the primary can measure that time. Used on the sequencing thread.
  */
-@NullMarked
 final class SlowJoinerNotice {
   private static final long SAMPLE_NS = TimeUnit.SECONDS.toNanos(1);
 

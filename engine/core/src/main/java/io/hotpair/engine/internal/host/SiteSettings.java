@@ -13,10 +13,8 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.NullMarked;
 
 /** Reads {@code hotpair.sites}. */
-@NullMarked
 public final class SiteSettings {
   private static final Pattern SITE = Pattern.compile("\\s*([A-Za-z][\\w-]{0,30})\\s*=([^=]*)");
 

@@ -3,13 +3,11 @@ package io.hotpair.engine.internal.host;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Reports that the replicated time is ahead of the hosts' clocks, because those were wrong earlier.
  * It allocates only when the notice changes. Not thread-safe.
  */
-@NullMarked
 public final class TimeAheadNotice {
   private static final String KEY = "timeAhead";
 

@@ -6,10 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.agrona.LangUtil;
-import org.jspecify.annotations.NullMarked;
 
 /** Launches a node's media driver on another thread, while the caller opens the storage. */
-@NullMarked
 public final class DriverLaunch implements AutoCloseable {
   private final CompletableFuture<MediaDriverLauncher> driver;
   private boolean isClosed;

@@ -10,11 +10,9 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import org.agrona.CloseHelper;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Lets simulated processes end, as seen by a real server on loopback. Not thread-safe. */
-@NullMarked
 public final class LivenessWarmUp implements LivenessHandler, AutoCloseable {
   private static final long CLUSTER_ID = 1;
   private static final int CONNECT_TIMEOUT_MS = 100;

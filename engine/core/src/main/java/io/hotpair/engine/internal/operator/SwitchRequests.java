@@ -4,10 +4,8 @@ import io.hotpair.engine.events.EventLog;
 import java.nio.file.Path;
 import java.util.concurrent.Future;
 import java.util.function.BiFunction;
-import org.jspecify.annotations.NullMarked;
 
 /** Passes the requests of {@code hotpair switch} to a watchdog on the same host. */
-@NullMarked
 public final class SwitchRequests extends OperatorRequests {
   private static final String DONE = "switched";
 

@@ -4,14 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.UnsafeApi;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Memory that no garbage collector copies. Direct byte buffers would count towards {@code
  * -XX:MaxDirectMemorySize}. They could then take what the service needs, on both nodes at the same
  * record.
  */
-@NullMarked
 final class NativeMemory implements CacheMemory {
   private final List<UnsafeBuffer> buffers = new ArrayList<>();
 

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param services returns a new, empty instance on every call.
  */
-@NullMarked
 public record RestoreChecks(Supplier<ReplicatedService> services, int sessionWindow) {
   /** Checks the service with the records of a stopped node. Returns the fault, if there is one. */
   public Optional<String> ofJournal(Path directory) {

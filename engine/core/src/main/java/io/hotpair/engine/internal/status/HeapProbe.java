@@ -7,10 +7,8 @@ import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 import java.util.function.DoubleSupplier;
-import org.jspecify.annotations.NullMarked;
 
 /** Raises a notice while the heap is nearly full. It never causes a garbage collection. */
-@NullMarked
 public final class HeapProbe {
   private static final double RAISE_SHARE = 0.85;
   private static final double CLEAR_SHARE = 0.75;

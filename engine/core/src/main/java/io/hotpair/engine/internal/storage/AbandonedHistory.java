@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Takes a node out of a history that the cluster has abandoned, and keeps what both histories share
@@ -31,7 +30,6 @@ import org.jspecify.annotations.NullMarked;
  * removes what follows the last shared record. A launch repeats those steps until it has renamed
  * the file.
  */
-@NullMarked
 final class AbandonedHistory {
   static final String PENDING_NAME = "DIVERGED";
   static final String DONE_NAME = "ABANDONED";

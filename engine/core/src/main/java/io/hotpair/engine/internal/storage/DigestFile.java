@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * A node's stored digests. A replay is compared with them (S9), and an audit confirms a period with
@@ -27,7 +26,6 @@ import org.jspecify.annotations.NullMarked;
  * checksum of the entry. The sign tells the cells apart, so the files of earlier releases need no
  * migration, and damage affects only the entries that it touches.
  */
-@NullMarked
 public final class DigestFile {
   static final String NAME = "DIGESTS";
 

@@ -12,14 +12,12 @@ import java.nio.file.Path;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.agrona.CloseHelper;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the newest snapshot open, and writes it again if it is deleted. The thread that stores a
  * snapshot also opens it, because the node may prune before the next check. Not thread-safe.
  */
-@NullMarked
 final class HeldSnapshots implements AutoCloseable {
   /** A restart deletes such files. */
   private static final String DRAFT_PREFIX = DurableFiles.ASIDE_PREFIX + "rewritten-";

@@ -9,14 +9,12 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The mismatch at which a node's replay has stopped, and the operator's decision about it (S9). The
  * node deletes the file once it has carried the decision out, or once a replay has matched.
  */
-@NullMarked
 public final class MismatchFile {
   static final String NAME = "MISMATCH";
 

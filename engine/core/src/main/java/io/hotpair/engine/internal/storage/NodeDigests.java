@@ -7,14 +7,12 @@ import io.hotpair.journal.Journal;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Stores a node's digests, and gives them to the replay of its next launch (S9). A digest is stored
  * each second under load, as soon as the node is quiet, and at a clean shutdown. Use this class
  * from one background thread.
  */
-@NullMarked
 public final class NodeDigests {
   private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 

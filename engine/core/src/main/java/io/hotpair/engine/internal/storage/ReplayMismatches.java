@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Decides what follows a replay that has differed from the stored digests (S9). The node stops, and
@@ -21,7 +20,6 @@ import org.jspecify.annotations.NullMarked;
  * <p>A repair helps if the stored digests were wrong, or if the peer has accepted the new results.
  * It cannot make a changed build right, so each build gets only one.
  */
-@NullMarked
 final class ReplayMismatches {
   /** Lists the builds that have had their repair, oldest first. It is never set aside. */
   private static final String REPAIRED_NAME = "REPAIRED-BUILDS";

@@ -4,7 +4,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.NanoClock;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The time by which files age. It is the earlier of the replicated time and the host's clock, so no
@@ -13,7 +12,6 @@ import org.jspecify.annotations.NullMarked;
  * <p>A quiet cluster writes no timestamps. The last one is therefore continued by the time that
  * this process has seen passing since. Read this clock several times a second, on one thread.
  */
-@NullMarked
 final class RetentionClock implements EpochClock {
   /** A longer step may be a jump of the monotonic clock, as after a virtual machine's migration. */
   private static final long MAX_STEP_NS = TimeUnit.SECONDS.toNanos(10);

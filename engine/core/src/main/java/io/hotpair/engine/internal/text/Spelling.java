@@ -7,10 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.jspecify.annotations.NullMarked;
 
 /** Finds the word that a mistyped one was meant to be. */
-@NullMarked
 public final class Spelling {
   private Spelling() {}
 

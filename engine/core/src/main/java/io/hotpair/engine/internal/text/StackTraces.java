@@ -12,11 +12,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Formats where the user's code has thrown, without the frames of Hotpair that lead there. */
-@NullMarked
 public final class StackTraces {
   /** The name of the class loader for the user's jars, by which their frames are recognized. */
   public static final String USER_LOADER = "service";

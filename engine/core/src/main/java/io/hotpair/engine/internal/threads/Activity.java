@@ -4,13 +4,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.IdleStrategy;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Lets background threads block while nothing gives them work. For a second after {@link #onWork},
  * they poll at their own intervals, so a busy caller never pays for waking them. Thread-safe.
  */
-@NullMarked
 public final class Activity {
   /** The longest block. It bounds the delay of timed work, and of requests that arrive as files. */
   private static final long MAX_BLOCK_NS = TimeUnit.MILLISECONDS.toNanos(250);

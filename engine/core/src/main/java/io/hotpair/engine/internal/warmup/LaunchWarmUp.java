@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.agrona.IoUtil;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Sends a node's first operations to the two miniature nodes instead, while the real node recovers.
@@ -19,7 +18,6 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>A scratch cluster would also cover the transport, but takes seconds to start on shared cores.
  */
-@NullMarked
 public final class LaunchWarmUp implements AutoCloseable {
   static final int OPERATIONS = 2_000;
 

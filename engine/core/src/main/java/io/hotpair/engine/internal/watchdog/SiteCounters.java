@@ -6,13 +6,11 @@ import io.hotpair.engine.internal.counters.CounterSet;
 import io.hotpair.engine.kernel.model.Site;
 import io.hotpair.engine.kernel.watchdog.suspicion.Lag;
 import io.hotpair.engine.kernel.watchdog.suspicion.SiteWatch;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * A watchdog's counters for its two sites. The lag and the round trip are the inactive site's.
  * Allocates nothing.
  */
-@NullMarked
 final class SiteCounters {
   private static final long UNKNOWN = Long.MAX_VALUE;
 

@@ -8,10 +8,8 @@ import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.sbe.MessageHeaderDecoder;
 import io.hotpair.transport.sbe.ViewDecoder;
 import org.agrona.DirectBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /** Takes the place of the network in the warm-up, and keeps each simulated node's latest view. */
-@NullMarked
 final class ViewReceiver implements FrameSink {
   private final MessageHeaderDecoder header = new MessageHeaderDecoder();
   private final ViewDecoder decoder = new ViewDecoder();

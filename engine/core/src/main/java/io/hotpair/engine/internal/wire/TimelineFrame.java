@@ -7,13 +7,11 @@ import io.hotpair.transport.sbe.AnswerStatus;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Encodes and decodes a node's announcement of its timeline to a client (X2). A node does not know
  * its clients' builds, so the frame is the refusal of query 0, which earlier builds ignore.
  */
-@NullMarked
 public final class TimelineFrame {
   private static final int LENGTH = (Timeline.MAX_ANCESTORS + 1) * Long.BYTES;
 

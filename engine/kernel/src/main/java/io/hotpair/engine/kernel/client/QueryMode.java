@@ -1,7 +1,6 @@
 package io.hotpair.engine.kernel.client;
 
 import io.hotpair.engine.kernel.model.PositionRequest;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  * @param isSequenced whether the query is linearizable.
  * @param position the position that an unsequenced query asks for, or null.
  */
-@NullMarked
 public record QueryMode(boolean isSequenced, @Nullable PositionRequest position) {
   public static final QueryMode ORDINARY = new QueryMode(false, null);
   public static final QueryMode LINEARIZABLE = new QueryMode(true, null);

@@ -1,7 +1,5 @@
 package io.hotpair.engine.kernel.client;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * Acknowledges the answers of all sessions on one stream with one message. By itself, a session
  * with few operations never acknowledges in time, so that both nodes send each of its answers.
@@ -10,7 +8,6 @@ import org.jspecify.annotations.NullMarked;
  * turn instead, and the other node would skip answers that have not arrived. The sessions therefore
  * acknowledge by themselves while answers arrive out of order. Not thread-safe.
  */
-@NullMarked
 public final class StreamAcks {
   /** How long answers must have arrived in order before one message covers them again. */
   private static final long CALM_NS = 100_000_000;

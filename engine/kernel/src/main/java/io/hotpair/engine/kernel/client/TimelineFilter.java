@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * that shares the {@link Newest} has heard of a timeline, all ignore the nodes in its ancestors and
  * rivals. Not thread-safe.
  */
-@NullMarked
 public final class TimelineFilter {
   private final Newest newest;
   private final @Nullable Announced[] byNode = new Announced[NodeIds.MAX];

@@ -3,10 +3,8 @@ package io.hotpair.engine.kernel.model;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
-import org.jspecify.annotations.NullMarked;
 
 /** A value for each {@link Capacity}. A class looks its limits up once, when it is created. */
-@NullMarked
 public final class Capacities {
   public static final Capacities PRODUCTION = new Capacities(Capacity::production, any -> {});
 

@@ -1,12 +1,9 @@
 package io.hotpair.engine.kernel.model;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * The value of one {@link Capacity}. It reports when it takes effect, so that the simulator can
  * tell whether its runs test the code beyond it. Thread-safe.
  */
-@NullMarked
 public final class Limit {
   private final long value;
   private final Runnable listener;

@@ -1,7 +1,5 @@
 package io.hotpair.engine.kernel.model;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * What a registration request adds from wire version 10.
  *
@@ -9,7 +7,6 @@ import org.jspecify.annotations.NullMarked;
  *     id.
  * @param abandonedEnd the last record of a history that the node has set aside, or the start (R6).
  */
-@NullMarked
 public record NodeDetails(long firstSite, long secondSite, Position abandonedEnd) {
   public static final NodeDetails NONE = new NodeDetails(0, 0, Position.START);
 

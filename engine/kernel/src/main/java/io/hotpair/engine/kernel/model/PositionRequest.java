@@ -1,14 +1,11 @@
 package io.hotpair.engine.kernel.model;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * Names the outputs in which a query wants the answering state's position (Q2).
  *
  * @param stream the name of a public stream, or empty for the owner's outputs.
  * @param isForbidden whether a node has found that the client's key may not claim the owner.
  */
-@NullMarked
 public record PositionRequest(long owner, String stream, boolean isForbidden) {
   /** The length of the number and the epoch that follow the service's answer. */
   public static final int POSITION_LENGTH = 2 * Long.BYTES;

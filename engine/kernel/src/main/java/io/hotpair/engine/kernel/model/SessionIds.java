@@ -1,9 +1,6 @@
 package io.hotpair.engine.kernel.model;
 
-import org.jspecify.annotations.NullMarked;
-
 /** The kinds of session. Records store the kind as the sign of the id, and 0 for no session. */
-@NullMarked
 public final class SessionIds {
   private SessionIds() {}
 

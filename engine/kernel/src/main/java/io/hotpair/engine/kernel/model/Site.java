@@ -1,14 +1,12 @@
 package io.hotpair.engine.kernel.model;
 
 import io.hotpair.engine.protocol.View;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The nodes and watchdogs in one location.
  *
  * @param processes a bit mask of {@link ProcessIds}.
  */
-@NullMarked
 public record Site(String name, long processes) {
   private static final long NODES = (1L << NodeIds.MAX) - 1;
 

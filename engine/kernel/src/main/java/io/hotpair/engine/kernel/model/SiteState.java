@@ -1,7 +1,6 @@
 package io.hotpair.engine.kernel.model;
 
 import io.hotpair.engine.protocol.View;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * How far a site switch has come (X1). It is stored with the view, and changes only with the view's
@@ -12,7 +11,6 @@ import org.jspecify.annotations.NullMarked;
  * @param roundTripNs the round trip between the sites, by which timeouts are longer during a
  *     switch, or 0.
  */
-@NullMarked
 public record SiteState(Phase phase, int originId, long roundTripNs) {
   public static final SiteState STEADY = new SiteState(Phase.STEADY, View.NO_PRIMARY, 0);
   public static final SiteState HANDING_OVER =

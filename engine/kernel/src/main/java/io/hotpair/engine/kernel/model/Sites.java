@@ -2,14 +2,12 @@ package io.hotpair.engine.kernel.model;
 
 import io.hotpair.engine.protocol.View;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster's two sites, or none (X1). A new cluster starts in the first. The methods allocate
  * nothing.
  */
-@NullMarked
 public record Sites(List<Site> all) {
   public static final Sites NONE = new Sites(List.of());
 

@@ -2,7 +2,6 @@ package io.hotpair.engine.kernel.model;
 
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.record.SkipTable;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * A node's digest after a record, with what identifies the history that led to it (S9).
@@ -10,7 +9,6 @@ import org.jspecify.annotations.NullMarked;
  * @param epoch the record's epoch, or 0 if the history is unknown. Only audits use such a digest.
  * @param history the result of {@link #historyOf}
  */
-@NullMarked
 public record StoredDigest(long sequence, long digest, long epoch, int history) {
   private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 

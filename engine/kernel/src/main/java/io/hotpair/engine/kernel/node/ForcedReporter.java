@@ -6,13 +6,11 @@ import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Tells the other nodes that this process has forced durability (D1). The report is repeated,
  * because it can be lost, and a peer can restart. Used on the sequencing thread.
  */
-@NullMarked
 final class ForcedReporter {
   private static final long INTERVAL_NS = 50_000_000;
 

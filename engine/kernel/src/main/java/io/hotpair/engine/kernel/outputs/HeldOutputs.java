@@ -7,14 +7,12 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Holds a replay's outputs back from the first one that differs from the log, until a stored digest
  * shows which side is right (S9). The difference alone proves nothing: the log may be corrupt, or
  * left from a lost history. Used on the apply thread.
  */
-@NullMarked
 public final class HeldOutputs {
   private final LongSupplier confirmedTo;
   private final Limit maxBytes;

@@ -6,7 +6,6 @@ import io.hotpair.journal.record.PackLayout;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * One circular buffer for the finished packs of all subscribed streams. A new pack replaces the
@@ -14,7 +13,6 @@ import org.jspecify.annotations.NullMarked;
  * address, which only grows, and links to its stream's packs before and after it. Used on the apply
  * thread.
  */
-@NullMarked
 final class PackSlab {
   /** The address of no pack. */
   static final long NONE = -1;

@@ -4,14 +4,12 @@ import io.hotpair.journal.record.OutputPackWriter;
 import io.hotpair.journal.record.OutputRecord;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The latest outputs of one stream that has subscribers, as the packs that are sent. An output is
  * encoded once, however many subscribers it has. A pack stays open until it is full or a subscriber
  * wants it. Used on the apply thread.
  */
-@NullMarked
 final class StreamPacks {
   /** The subscribers that wait for the stream's next output. */
   final List<Subscriber> caughtUp = new ArrayList<>();

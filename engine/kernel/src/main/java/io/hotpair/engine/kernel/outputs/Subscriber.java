@@ -3,11 +3,9 @@ package io.hotpair.engine.kernel.outputs;
 import io.hotpair.engine.kernel.state.SendQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The apply thread's state for one subscriber, regardless of which thread owns the feed. */
-@NullMarked
 final class Subscriber extends SendQueue.Sender {
   private static final int MAX_STATUS_REPEATS = 4;
   private static final long IDLE_STATUS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);

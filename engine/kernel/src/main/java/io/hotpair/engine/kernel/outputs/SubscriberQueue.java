@@ -7,14 +7,12 @@ import io.hotpair.engine.kernel.outputs.Subscriber.State;
 import io.hotpair.engine.kernel.state.SendQueue;
 import io.hotpair.journal.record.OutputRecord;
 import org.agrona.collections.Long2ObjectHashMap;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Makes the subscribers' state transitions, and gives a turn only to those that have outputs to
  * send. A subscriber of a quiet stream therefore costs a duty cycle nothing (G3), and an output
  * without a subscriber costs one lookup. Used on the apply thread.
  */
-@NullMarked
 final class SubscriberQueue {
   final PackSlab slab;
   private final int packBytes;

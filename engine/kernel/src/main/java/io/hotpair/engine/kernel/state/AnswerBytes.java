@@ -5,13 +5,11 @@ import static io.hotpair.engine.kernel.state.BlockPool.NONE;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The bytes of one cache's answers, back to back in blocks. An answer may continue in further
  * blocks. A block returns to the pool once all of its bytes are removed. Not thread-safe.
  */
-@NullMarked
 final class AnswerBytes {
   // A block's header: the block in which its last answer continues, and the bytes not yet removed.
   // Those include the unwritten ones, so that adding an answer need not touch the header.

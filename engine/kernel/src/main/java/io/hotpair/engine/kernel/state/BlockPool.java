@@ -7,7 +7,6 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The memory for cached answers and checksums. A node keeps it outside the heap, because a garbage
@@ -16,7 +15,6 @@ import org.jspecify.annotations.NullMarked;
  * <p>The pool grows in chunks, and hands out blocks of one size. Any free block suits any need, so
  * the pool never exceeds its peak use by more than a chunk. Not thread-safe.
  */
-@NullMarked
 public final class BlockPool {
   static final int BLOCK_LENGTH = 1024;
 

@@ -2,7 +2,6 @@ package io.hotpair.engine.kernel.state;
 
 import java.util.Arrays;
 import org.agrona.collections.Hashing;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * A hash table from a key to a row of longs, for state that can have millions of entries. Agrona's
@@ -13,7 +12,6 @@ import org.jspecify.annotations.NullMarked;
  * <p>A row keeps its number until it is removed. The table allocates only when its size reaches a
  * new peak. Not thread-safe.
  */
-@NullMarked
 final class LongTable {
   /** The row of an absent key. All its columns are 0, and must stay so. */
   static final int NONE = 0;

@@ -1,13 +1,11 @@
 package io.hotpair.engine.kernel.state;
 
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The epoch of a history's last loss, under which no output number recurs (O11). It is part of the
  * replicated state, which only the apply thread changes.
  */
-@NullMarked
 public final class LossEpoch {
   private volatile long applied;
 

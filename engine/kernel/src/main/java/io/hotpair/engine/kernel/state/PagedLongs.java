@@ -1,13 +1,11 @@
 package io.hotpair.engine.kernel.state;
 
 import java.util.Arrays;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * An array of longs that grows by a page at a time. Copying one large array would stall the duty
  * thread, and with it the heartbeats. Not thread-safe.
  */
-@NullMarked
 final class PagedLongs {
   private static final int PAGE_SHIFT = 12;
   private static final int PAGE_LENGTH = 1 << PAGE_SHIFT;

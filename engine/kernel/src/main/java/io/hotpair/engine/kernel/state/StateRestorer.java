@@ -2,10 +2,8 @@ package io.hotpair.engine.kernel.state;
 
 import io.hotpair.engine.service.ReplicatedService;
 import java.util.function.Supplier;
-import org.jspecify.annotations.NullMarked;
 
 /** Reads a peer's snapshot into a state whose service instance is no longer empty (S8). */
-@NullMarked
 @FunctionalInterface
 public interface StateRestorer {
   /** Keeps the instance, because an embedding application may hold it. */

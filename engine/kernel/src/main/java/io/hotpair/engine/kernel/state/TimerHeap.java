@@ -1,13 +1,10 @@
 package io.hotpair.engine.kernel.state;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * A binary heap of the rows of a table of timers, ordered by deadline and then by correlation id.
  * The order is the same on every node and after a restore. Each row stores its index, so that
  * removal stays cheap with millions of timers. A row is in at most one heap at a time.
  */
-@NullMarked
 final class TimerHeap {
   /** A column of the table. Remove a row from its heap before changing its deadline. */
   static final int DEADLINE = 0;

@@ -11,14 +11,12 @@ import io.hotpair.engine.kernel.watchdog.suspicion.NodeWatch;
 import io.hotpair.engine.kernel.watchdog.views.NextView;
 import io.hotpair.engine.protocol.View;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Records an operator's return to a history that a forced promotion has abandoned (R7). The serving
  * side starts a timeline of its own, which the promoted side's timeline cannot replace. Used on the
  * watchdog's thread.
  */
-@NullMarked
 public final class HistoryActions {
   private final WatchdogPorts ports;
   private final ObservedCluster cluster;

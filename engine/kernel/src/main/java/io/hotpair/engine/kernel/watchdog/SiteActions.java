@@ -14,13 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Plans, begins and reverses a site switch for an operator (X1). {@link SiteSwitchRule} takes the
  * further steps.
  */
-@NullMarked
 public final class SiteActions {
   private static final double NS_PER_MS = 1e6;
 

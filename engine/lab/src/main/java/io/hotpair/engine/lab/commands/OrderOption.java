@@ -5,11 +5,9 @@ import io.hotpair.engine.process.loading.ServiceKind;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Option;
 
 /** The option that keeps the order of operations across senders. */
-@NullMarked
 final class OrderOption {
   @Option(
       names = "--strict-order",

@@ -10,13 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Makes each node take a snapshot before it is killed, and checks that it restarts from one. A
  * short drill would otherwise never run the service's snapshot code. Not thread-safe.
  */
-@NullMarked
 final class DrillSnapshots {
   private static final String REMEDY =
       "'hotpair check' finds state that writeSnapshot or readSnapshot loses";

@@ -4,14 +4,12 @@ import io.hotpair.engine.lab.harness.load.QueryCounts;
 import io.hotpair.engine.process.standalone.CallbackCoverage;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * What a drill's summary mentions, although it does not affect the verdict.
  *
  * @param unplannedRemovals how often a node left the view without a kill or a fault
  */
-@NullMarked
 public record Remarks(
     CallbackCoverage coverage, QueryCounts queries, int unplannedRemovals, boolean isOrderStrict) {
   List<String> lines() {

@@ -38,13 +38,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Practises both ways to change the site, with real processes under load: a switch and back, and
  * then the loss of the active site, a promotion and the lost site's return. Not thread-safe.
  */
-@NullMarked
 public final class SiteDrill {
   private static final String EAST = "east";
   private static final String WEST = "west";

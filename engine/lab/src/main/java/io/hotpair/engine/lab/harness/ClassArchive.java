@@ -13,13 +13,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * A class data sharing (CDS) archive, from which a JVM maps classes instead of parsing and
  * verifying them. An archive is valid for one JDK and one list of jars. A JVM ignores any other.
  */
-@NullMarked
 public final class ClassArchive {
   /** The environment variable that names the archive. The {@code hotpair} script sets it. */
   public static final String VARIABLE = "HOTPAIR_CLASS_ARCHIVE";

@@ -3,10 +3,8 @@ package io.hotpair.engine.lab.harness;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.NullMarked;
 
 /** The JVM options that the user has put into the environment. */
-@NullMarked
 final class UserOptions {
   /** In the order in which the JVM reads them. A later option overrides an earlier one. */
   private static final List<String> VARIABLES =

@@ -12,12 +12,10 @@ import io.hotpair.gateway.Addresses;
 import io.hotpair.gateway.mold.MoldFeed;
 import java.io.IOException;
 import java.time.Instant;
-import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Publishes a stream as MoldUDP64. */
-@NullMarked
 @Command(
     name = "feed",
     description = {

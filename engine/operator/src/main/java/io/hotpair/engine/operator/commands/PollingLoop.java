@@ -9,10 +9,8 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
-import org.jspecify.annotations.NullMarked;
 
 /** Runs the event loop of a gateway or a feed, until the process is to end. */
-@NullMarked
 final class PollingLoop {
   private static final int YIELDS = 100;
   private static final long MIN_PARK_NS = TimeUnit.MICROSECONDS.toNanos(1);

@@ -6,7 +6,6 @@ import io.hotpair.engine.internal.operator.SwitchRequests;
 import io.hotpair.engine.internal.operator.SwitchRequests.Step;
 import io.hotpair.engine.process.CommandException;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -19,7 +18,6 @@ import picocli.CommandLine.Parameters;
       "Makes the other site active, without loss. It shows the plan, and then carries it out. Run it on the active watchdog's host, with that watchdog's settings.",
       "The switch goes on if this command is interrupted. Repeat the command to wait again, or name the first site to reverse the switch."
     })
-@NullMarked
 public final class SwitchCommand extends WatchdogRequestCommand {
   /** The watchdog reverses a switch after 10 s. This also allows for a takeover. */
   private static final long LIMIT_S = 60;

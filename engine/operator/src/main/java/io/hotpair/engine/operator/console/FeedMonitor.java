@@ -10,11 +10,9 @@ import io.hotpair.gateway.mold.MoldFeed;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Shows a feed's readiness, status and metrics over HTTP. */
-@NullMarked
 public final class FeedMonitor {
   private final MoldFeed feed;
   private final String cluster;

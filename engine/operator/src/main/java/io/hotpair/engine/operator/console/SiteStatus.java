@@ -9,13 +9,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * What a watchdog reports about its sites. The lags and the round trip are the inactive site's, and
  * are empty while unknown.
  */
-@NullMarked
 public record SiteStatus(
     String active,
     String inactive,

@@ -5,13 +5,11 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.function.IntFunction;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Tests whether the datagrams of a burst arrive one by one (N4). A kernel-bypass library may accept
  * a burst, and send it as one long datagram. The peer then acknowledges only its first part.
  */
-@NullMarked
 final class BurstProbe {
   private static final int BURSTS = 10;
   private static final int DATAGRAMS = 4;

@@ -5,11 +5,9 @@ import io.hotpair.engine.process.loading.ServiceKind;
 import io.hotpair.engine.replay.JournalReplay;
 import io.hotpair.engine.service.ReplicatedService;
 import java.util.Objects;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Owns the instance of a command's replay, which reads snapshots only into new ones (S8). */
-@NullMarked
 final class ReplayedService implements AutoCloseable {
   private final ServiceKind kind;
   private @Nullable ReplicatedService instance;

@@ -6,7 +6,6 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import io.hotpair.engine.internal.warmup.CompilerThreads;
 import java.lang.management.ManagementFactory;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Lowers the priority of the JVM's optimizing compiler (C2). After a start, C2 is busy for tens of
@@ -16,7 +15,6 @@ import org.jspecify.annotations.NullMarked;
  * <p>The JVM's own option, {@code CompilerThreadPriority}, does not help. It also slows the quick
  * compiler (C1), which a cold process needs urgently.
  */
-@NullMarked
 public final class CompilerPriority {
   /**
    * Leaves C2 two fifths of a normal thread's share. With less, a node under load stays in slow

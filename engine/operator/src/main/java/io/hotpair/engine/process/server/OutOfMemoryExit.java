@@ -6,13 +6,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Ends a process that lacks the memory for an orderly shutdown. For the cluster, that is a crash.
  * The exit allocates nothing, so everything that it needs is created in advance.
  */
-@NullMarked
 public final class OutOfMemoryExit implements AutoCloseable {
   private static final long PRINT_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(200);
   private static final int PRINT_CHECKS = 5; // few, because each may wait for a full collection

@@ -4,11 +4,9 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Ends the process if a server has run out of memory and then cannot shut down. */
-@NullMarked
 final class ShutdownGuard {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final int CHECKS = 20;

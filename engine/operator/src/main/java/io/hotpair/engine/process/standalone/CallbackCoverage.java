@@ -6,10 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.NullMarked;
 
 /** Finds the callbacks that a service implements, but that a tool has never called. Thread-safe. */
-@NullMarked
 public final class CallbackCoverage {
   public static final String ON_QUERY = "onQuery";
   public static final String WRITE_SNAPSHOT = "writeSnapshot";

@@ -10,10 +10,8 @@ import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /** Passes each call on to a service, and records which callbacks were reached. */
-@NullMarked
 record CoveredService(ReplicatedService service, CallbackCoverage coverage)
     implements ReplicatedService {
   @Override

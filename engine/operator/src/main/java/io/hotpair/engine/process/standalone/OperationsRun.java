@@ -13,10 +13,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /** Gives the {@link UsedInstanceCheck} a list of operations. A position is an index in the list. */
-@NullMarked
 public final class OperationsRun implements UsedInstanceCheck.Run {
   private final ReplicatedService service;
   private final Optional<SnapshotFile> start;

@@ -23,14 +23,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks in a browser, on its virtual clock, what the page makes of scripted gateways. */
-@NullMarked
 class ConsoleGatewaysIT {
   private static final int POLL_S = 2;
   private static final InetSocketAddress ANY_PORT =

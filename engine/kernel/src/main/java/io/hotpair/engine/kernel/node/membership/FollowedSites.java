@@ -7,14 +7,12 @@ import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.record.EpochTable;
 import java.util.function.Supplier;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a node knows about the two sites (X1, X2). Used on the sequencing thread, unless a method
  * says otherwise.
  */
-@NullMarked
 public final class FollowedSites {
   private Sites sites = Sites.NONE;
   private Supplier<StoredView> stored = () -> StoredView.NONE;

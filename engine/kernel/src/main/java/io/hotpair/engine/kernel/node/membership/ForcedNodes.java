@@ -4,14 +4,12 @@ import io.hotpair.engine.kernel.model.NodeIds;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Tracks the processes that have reported forced durability (D1). The report is a promise: for the
  * rest of its life, that process commits only what the primary has acked. The primary may then send
  * records to it before fsyncing them. Used on the sequencing thread.
  */
-@NullMarked
 public final class ForcedNodes {
   private final int nodeId;
   private final PeerTable peers;

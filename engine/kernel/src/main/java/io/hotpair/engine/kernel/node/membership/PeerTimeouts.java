@@ -1,7 +1,5 @@
 package io.hotpair.engine.kernel.node.membership;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * How long a node waits for a peer. The times follow from the failure-detection timeout, so an
  * operator who has raised that for a distant peer or a slow disk has raised these too. None of them
@@ -13,7 +11,6 @@ import org.jspecify.annotations.NullMarked;
  *     its Admit record.
  * @param roundTripNs the longest round trip that is expected between two healthy nodes.
  */
-@NullMarked
 public record PeerTimeouts(long silenceNs, long answerNs, long roundTripNs) {
   /** A lower failure-detection timeout shortens nothing, because a joining replica is cold. */
   public static final PeerTimeouts LEAST = new PeerTimeouts(100_000_000, 100_000_000, 10_000_000);

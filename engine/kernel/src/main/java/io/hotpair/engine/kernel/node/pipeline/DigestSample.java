@@ -2,14 +2,12 @@ package io.hotpair.engine.kernel.node.pipeline;
 
 import io.hotpair.engine.kernel.model.StoredDigest;
 import io.hotpair.journal.record.SkipTable;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Hands a digest from the apply thread to the one thread that stores digests, without allocating on
  * the apply thread. That thread owns the fields while a sample is requested.
  */
-@NullMarked
 public final class DigestSample {
   private volatile boolean isRequested;
   private long sequence;

@@ -6,7 +6,6 @@ import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.journal.Journal;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Decides when a node may begin its next fsync, if fsyncs overlap (D1). Used on the sequencing
@@ -18,7 +17,6 @@ import org.jspecify.annotations.NullMarked;
  * <p>A primary with a slow disk first lets its standbys finish their fsync. Records that it sent
  * sooner would only wait there, and a standby that has once fallen behind would stay behind.
  */
-@NullMarked
 final class FsyncStart {
   /** A slow service must not stop the journal, or the standby would seem to be stuck. */
   private static final long ANSWERS_NS = 5_000_000;

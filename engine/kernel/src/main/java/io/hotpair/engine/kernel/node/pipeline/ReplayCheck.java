@@ -7,7 +7,6 @@ import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.journal.Journal;
 import java.util.Comparator;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Compares a replay with the digests that this node stored when it first applied the same records
@@ -18,7 +17,6 @@ import org.jspecify.annotations.NullMarked;
  * has not reached. Until then the node does not serve, replaces no output, and stores neither a
  * snapshot nor a digest. Used on the apply thread unless a method states otherwise.
  */
-@NullMarked
 public final class ReplayCheck {
   private static final long NEVER = Long.MAX_VALUE;
 

@@ -1,9 +1,6 @@
 package io.hotpair.engine.kernel.node.pipeline;
 
-import org.jspecify.annotations.NullMarked;
-
 /** Thrown when a replay has other results than this node had for the same records (S9). */
-@NullMarked
 public final class ReplayMismatchException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -2,13 +2,11 @@ package io.hotpair.engine.kernel.node.ring;
 
 import com.lmax.disruptor.Sequence;
 import java.util.Arrays;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Counts the local requests in a ring. They may fill an eighth of it, because a standby also needs
  * room for the records from the primary's ring. Used on the sequencing thread.
  */
-@NullMarked
 final class RequestShare {
   private final Sequence applied;
 

@@ -6,7 +6,6 @@ import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.journal.sbe.RecordKind;
 import java.util.Arrays;
 import org.agrona.collections.Hashing;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Slots are indexed only when a repeat arrives, so the common path pays nothing. A request that
  * the index lacks merely gets a second slot. Used on the sequencing thread.
  */
-@NullMarked
 public final class WaitingRequests {
   private static final int PROBES = 8;
 

@@ -1,14 +1,12 @@
 package io.hotpair.engine.kernel.node.sessions;
 
 import io.hotpair.engine.kernel.node.ring.OperationRing;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Keeps a primary's backlog from passing for a failure, on either side (L5). The clients learn that
  * the primary is working, although their probes wait. The primary does not take them for silent
  * while their keep-alives wait. Used on the sequencing thread.
  */
-@NullMarked
 final class BacklogWatch {
   private static final long MAX_INTERVAL_NS = 500_000_000;
 

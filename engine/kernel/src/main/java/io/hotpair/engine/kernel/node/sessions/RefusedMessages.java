@@ -10,14 +10,12 @@ import java.util.Queue;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Keeps the messages to one session that a full stream has refused, and that the reply cache cannot
  * supply again. Sessions share streams, so a message that was tried only once for each of its
  * client's repeats might never find room (L5). Used on the apply thread.
  */
-@NullMarked
 final class RefusedMessages {
   /**
    * The memory that all sessions of a node share. Beyond it, clients must repeat their requests.

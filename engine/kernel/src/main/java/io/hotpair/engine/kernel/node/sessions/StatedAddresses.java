@@ -2,14 +2,12 @@ package io.hotpair.engine.kernel.node.sessions;
 
 import io.hotpair.engine.kernel.model.Limit;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the addresses that clients state for their sessions from the sequencing thread to the
  * apply thread (N6). A client whose address has changed keeps repeating it, so one may be dropped.
  */
-@NullMarked
 final class StatedAddresses {
   record Stated(long sessionId, int responseStreamId, String responseChannel) {}
 

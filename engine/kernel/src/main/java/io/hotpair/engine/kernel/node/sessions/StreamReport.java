@@ -1,12 +1,9 @@
 package io.hotpair.engine.kernel.node.sessions;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * What the sessions at one response address have last acknowledged together. Used on the apply
  * thread.
  */
-@NullMarked
 final class StreamReport {
   /** Whose answers reach the address first. */
   enum First {

@@ -1,12 +1,9 @@
 package io.hotpair.engine.kernel.watchdog.suspicion;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * Measures how far a node is behind the primary's commit position. The time is how long the node
  * takes to reach a position that the primary has reported, so it needs no clock of either.
  */
-@NullMarked
 public final class Lag {
   private long records;
   private long awaited;

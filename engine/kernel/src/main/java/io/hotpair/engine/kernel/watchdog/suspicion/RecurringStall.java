@@ -1,12 +1,9 @@
 package io.hotpair.engine.kernel.watchdog.suspicion;
 
-import org.jspecify.annotations.NullMarked;
-
 /**
  * Learns a stall that keeps causing false suspicions, such as a regular garbage collection. It may
  * come too rarely for the {@link Penalty} and for the {@link TimeoutEstimator}'s quantile.
  */
-@NullMarked
 final class RecurringStall {
   /** The stall itself is known, so it needs less margin than an estimate. */
   private static final double MARGIN = 1.5;

@@ -7,14 +7,12 @@ import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.engine.protocol.View;
 import java.util.Arrays;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a watchdog knows about the two sites: which is active, and what a loss of it would cost.
  * Allocates nothing.
  */
-@NullMarked
 public final class SiteWatch {
   private final Sites sites;
   private final NodeTable nodes;

@@ -9,7 +9,6 @@ import io.hotpair.engine.kernel.watchdog.suspicion.NodeTable;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeWatch;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A reversal takes the last two steps toward the site where the switch began.
  */
-@NullMarked
 public final class SiteSwitchRule {
   /** The time limit of a switch, as a multiple of the takeover timeout. */
   private static final int DEADLINE_TIMEOUTS = 10;

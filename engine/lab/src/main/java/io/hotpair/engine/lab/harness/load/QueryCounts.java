@@ -5,10 +5,8 @@ import io.hotpair.engine.process.loading.ServiceKind;
 import io.hotpair.engine.process.standalone.CallbackCoverage;
 import java.util.Locale;
 import java.util.Optional;
-import org.jspecify.annotations.NullMarked;
 
 /** Counts the responses to a load's queries. Read it after the load. */
-@NullMarked
 public final class QueryCounts {
   private long answered;
   private long refused;

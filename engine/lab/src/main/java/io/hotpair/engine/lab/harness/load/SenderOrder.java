@@ -22,13 +22,11 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.agrona.collections.MutableBoolean;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Finds out whether a service needs its senders' operations in the flow's order. It applies the
  * flow to instances in this process, and lets the senders overtake each other.
  */
-@NullMarked
 public final class SenderOrder {
   private static final int MAX_TRIED_OPERATIONS = 1_000_000;
 

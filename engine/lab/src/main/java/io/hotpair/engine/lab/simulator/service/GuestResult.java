@@ -3,7 +3,6 @@ package io.hotpair.engine.lab.simulator.service;
 import io.hotpair.engine.internal.text.ServiceCodec;
 import io.hotpair.engine.process.standalone.Effects;
 import java.util.Arrays;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * What an instance of the user's service has made of an operation.
@@ -14,7 +13,6 @@ import org.jspecify.annotations.NullMarked;
  * @param hash covers all answers, outputs and digests so far, also those of timers and sessions
  * @param isRestored whether the instance has read a snapshot
  */
-@NullMarked
 @SuppressWarnings("ArrayRecordComponent") // only the hash is compared
 public record GuestResult(
     String node,

@@ -8,10 +8,8 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.NullMarked;
 
 /** Finds a query that changes the snapshot, which the service's digest may not cover. */
-@NullMarked
 final class QueryCheck {
   /** A larger snapshot surrounds only every second query, or every third, and so on. */
   private static final int BYTES_PER_QUERY = 16 << 10;

@@ -4,10 +4,8 @@ import io.hotpair.engine.internal.text.StackTraces;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.process.standalone.OperationsRun;
 import java.util.Set;
-import org.jspecify.annotations.NullMarked;
 
 /** The invariants of a user's service, and their explanation in the terms of that service. */
-@NullMarked
 public final class ServiceFaults {
   static final String THROWS = "the-service-goes-on";
   static final String OUT_OF_BOUNDS = "the-service-keeps-its-bounds";
