@@ -21,8 +21,9 @@ final class Publisher implements AutoCloseable {
   /** One poll must not overwrite the messages that it has not sent. */
   private static final int MAX_UNSENT_BYTES = 64 << 10;
 
-  private static final String OLD_RULES =
-      "The nodes do not name their history. A feed needs rules version 11, so upgrade all nodes.";
+  private static final String NO_LOSS_EPOCH =
+      "The nodes do not name their history yet. Wait until they have applied their journals."
+          + " If their rules version is below 11, upgrade all nodes.";
 
   private final FeedConfig config;
   private final MessageRing recent;
@@ -174,7 +175,7 @@ final class Publisher implements AutoCloseable {
     }
     if (follower == null || recent.session() == null) {
       return follower != null && follower.lossEpoch() == 0
-          ? OLD_RULES
+          ? NO_LOSS_EPOCH
           : "The subscription is starting.";
     }
     return socket.problem();

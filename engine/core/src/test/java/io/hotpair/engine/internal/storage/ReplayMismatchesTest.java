@@ -96,6 +96,10 @@ class ReplayMismatchesTest {
     assertEquals(host.files.journal().epochs().lastEpoch(), host.node.lossEpoch().stated());
     host.files.digests().onDuty(host.node);
     assertFalse(Files.exists(host.directory.resolve("REPLACED")));
+
+    host.launch("rebuilt", 2);
+    host.leadWithoutApplying();
+    assertEquals(0, host.node.lossEpoch().stated(), "the replay has not reached the report");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.storage;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.RetentionPolicy;
@@ -237,6 +238,12 @@ final class StoredNode implements AutoCloseable {
             },
             1);
     pass();
+  }
+
+  /** Becomes the only member, and serves before it has applied any record. */
+  void leadWithoutApplying() {
+    installViewOf(SELF);
+    await("the node serves", () -> node.onDuty(nowNs), node.sharedRole()::isAnswering);
   }
 
   private void pass() {

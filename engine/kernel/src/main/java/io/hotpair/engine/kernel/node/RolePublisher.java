@@ -11,6 +11,7 @@ import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.sessions.SessionFeed;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.Journal;
+import io.hotpair.journal.record.EpochTable;
 
 /**
  * Publishes the node's role to other threads ({@link SharedRole}) and reports its changes as
@@ -69,6 +70,9 @@ final class RolePublisher {
         sessions.onPromoted();
         events.onSequencing(epoch, journal.epochs().lastSequence());
       }
+      if (isAnswering && !sharedRole.isAnswering()) {
+        awaitLastEpoch();
+      }
       sequencingEpoch = epoch;
       lastSequenceAtChange = journal.epochs().lastSequence();
       isAnsweringReported = false;
@@ -82,6 +86,13 @@ final class RolePublisher {
     if (state != reportedState) {
       reportedState = state;
       events.onState(state);
+    }
+  }
+
+  private void awaitLastEpoch() {
+    EpochTable epochs = journal.epochs();
+    if (epochs.epochOf(applyStage.applied()) < epochs.lastEpoch()) {
+      applyStage.state().lossEpoch().awaitStartOf(epochs.lastEpoch());
     }
   }
 

@@ -13,6 +13,7 @@ public final class LossEpoch {
   private volatile long checkedUpTo;
 
   private volatile long announced;
+  private volatile long awaited;
   private volatile @Nullable Replaced replaced;
 
   /** This node has replaced results up to a record, in a journal that ended in the given epoch. */
@@ -24,13 +25,22 @@ public final class LossEpoch {
   }
 
   /**
+   * Notes that this node serves before it has applied the start of an epoch. That record may report
+   * that the outputs before it have been replaced (S9). Thread-safe.
+   */
+  public void awaitStartOf(long epoch) {
+    awaited = epoch;
+  }
+
+  /**
    * Returns the value for subscribers, or 0 if it is unknown. A forced promotion can commit records
    * that the lost history had replaced, and they precede the report of the loss. Thread-safe.
    */
   public long stated() {
     long checked = checkedUpTo;
     long value = applied;
-    return announced > Math.max(checked, value) || isReplacementUnreported() ? 0 : value;
+    boolean isBehind = announced > Math.max(checked, value) || awaited > checked;
+    return isBehind || isReplacementUnreported() ? 0 : value;
   }
 
   /**
@@ -75,6 +85,7 @@ public final class LossEpoch {
 
   void restore(long value) {
     checkedUpTo = 0;
+    awaited = 0;
     applied = value;
   }
 }

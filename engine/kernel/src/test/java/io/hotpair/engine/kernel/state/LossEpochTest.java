@@ -50,6 +50,20 @@ class LossEpochTest {
   }
 
   @Test
+  void shouldBeUnknownUntilAReplayHasReachedTheLastEpoch() {
+    loss.restore(3);
+    loss.awaitStartOf(7);
+    loss.onRecord(5, LossField.NONE);
+    assertEquals(0, loss.stated());
+
+    loss.onRecord(7, 7);
+    assertEquals(7, loss.stated());
+
+    loss.restore(7);
+    assertEquals(7, loss.stated());
+  }
+
+  @Test
   void shouldSurviveTheSnapshotOfABuildWithoutOutputs() {
     ReplicatedState state = newState(false);
     state.onRules(new RuleVersions(ReplicatedState.RULES, 1));
