@@ -285,9 +285,10 @@ final class LoadArguments {
             new AeronClusterTuning(
                 Objects.requireNonNullElse(peerIdle, AeronClusterTuning.Idle.YIELD),
                 peerThreads,
-                isFsyncing);
+                isFsyncing,
+                AeronClusterTuning.Log.like(hotpair().pair()));
         systems.add(new AeronClusterSystem(size, peerTimeoutMs, tuning, both, cores, false));
-        peerSetups.forEach(setup -> systems.add(peerVariant(setup, isFsyncing, both)));
+        peerSetups.forEach(setup -> systems.add(peerVariant(setup, tuning, both)));
         yield systems;
       }
       case RATIS -> List.of(hotpair(), new RatisSystem(size));
@@ -295,7 +296,7 @@ final class LoadArguments {
     };
   }
 
-  private BenchSystem peerVariant(String setup, boolean isFsyncing, int mtuLength) {
+  private BenchSystem peerVariant(String setup, AeronClusterTuning first, int mtuLength) {
     String[] parts = setup.toUpperCase(Locale.ROOT).split("/", -1);
     try {
       if (parts.length == 3) {
@@ -303,7 +304,8 @@ final class LoadArguments {
             new AeronClusterTuning(
                 AeronClusterTuning.Idle.valueOf(parts[0]),
                 AeronClusterTuning.Threads.valueOf(parts[1]),
-                isFsyncing);
+                first.isFsyncing(),
+                first.log());
         return new AeronClusterSystem(
             size, peerTimeoutMs, tuning, mtuLength, CorePlacement.valueOf(parts[2]), true);
       }

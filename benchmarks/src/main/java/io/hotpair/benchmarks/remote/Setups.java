@@ -70,7 +70,10 @@ record Setups(Job job) {
         given().getEnum(Setting.DURABILITY, DurabilityMode.class) == DurabilityMode.FORCED;
     var tuning =
         new AeronClusterTuning(
-            Objects.requireNonNullElse(job.peerIdle(), best), peerThreads(), isFsyncing);
+            Objects.requireNonNullElse(job.peerIdle(), best),
+            peerThreads(),
+            isFsyncing,
+            AeronClusterTuning.Log.MULTI_DESTINATION_CAST);
     return new AeronClusterSystem(
         Workload.ORDERS, timeoutMs, tuning, mtu(), CorePlacement.ANY, false);
   }

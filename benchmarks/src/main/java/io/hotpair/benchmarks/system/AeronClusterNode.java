@@ -45,8 +45,8 @@ public final class AeronClusterNode {
    *
    * @param arguments the node id, base port, data directory, shared-memory directory, service,
    *     heartbeat timeout in ms (0 for the default), idle strategy, MTU, core (negative for any
-   *     core), threading mode, whether to fsync, all nodes' addresses, and a core for each busy
-   *     thread (or none)
+   *     core), threading mode, whether to fsync, all nodes' addresses, a core for each busy thread
+   *     (or none), and the log's transport
    */
   public static void main(String[] arguments) {
     Lifetime lifetime = new Lifetime(true);
@@ -95,7 +95,8 @@ public final class AeronClusterNode {
         new AeronClusterTuning(
             AeronClusterTuning.Idle.valueOf(arguments[6]),
             AeronClusterTuning.Threads.valueOf(arguments[9]),
-            Boolean.parseBoolean(arguments[10]));
+            Boolean.parseBoolean(arguments[10]),
+            AeronClusterTuning.Log.valueOf(arguments[13]));
     Supplier<IdleStrategy> idle = tuning.idle()::newStrategy;
     ThreadFactory threads = pinning(arguments[12]);
     Path home = directory.resolve("node-" + nodeId);
@@ -105,6 +106,7 @@ public final class AeronClusterNode {
       AeronArchive.Context archive = archiveClient(aeron);
       ConsensusModule.Context consensus =
           consensus(nodeId, ports, home, idle, archive.clone())
+              .logChannel(logChannel(nodeId, ports, tuning.log()))
               .threadFactory(threads)
               .fileSyncLevel(tuning.fileSyncLevel());
       if (heartbeatTimeoutMs != AeronClusterSystem.DEFAULT_TIMEOUT) {
@@ -233,13 +235,6 @@ public final class AeronClusterNode {
       Path home,
       Supplier<IdleStrategy> idle,
       AeronArchive.Context archive) {
-    String log =
-        new ChannelUriStringBuilder()
-            .media(CommonContext.UDP_MEDIA)
-            .termLength(TERM_LENGTH)
-            .controlMode(CommonContext.MDC_CONTROL_MODE_MANUAL)
-            .controlEndpoint(ports.logControl(nodeId))
-            .build();
     return new ConsensusModule.Context()
         .clusterMemberId(nodeId)
         .maxConcurrentSessions(MAX_SESSIONS)
@@ -247,11 +242,24 @@ public final class AeronClusterNode {
         .clusterDir(home.resolve("cluster").toFile())
         .ingressChannel("aeron:udp?term-length=16m")
         .egressChannel("aeron:udp?term-length=16m")
-        .logChannel(log)
         .replicationChannel(UDP + ports.ephemeral(nodeId))
         .archiveContext(archive)
         .idleStrategySupplier(idle)
         .errorHandler(errors("consensus module"));
+  }
+
+  private static String logChannel(
+      int nodeId, AeronClusterPorts ports, AeronClusterTuning.Log log) {
+    ChannelUriStringBuilder uri =
+        new ChannelUriStringBuilder().media(CommonContext.UDP_MEDIA).termLength(TERM_LENGTH);
+    return switch (log) {
+      case MULTICAST ->
+          uri.endpoint(ports.logGroup()).networkInterface(ports.addresses().get(nodeId)).build();
+      case MULTI_DESTINATION_CAST ->
+          uri.controlMode(CommonContext.MDC_CONTROL_MODE_MANUAL)
+              .controlEndpoint(ports.logControl(nodeId))
+              .build();
+    };
   }
 
   private static ErrorHandler errors(String who) {

@@ -14,6 +14,7 @@ record AeronClusterPorts(List<String> addresses, int base) {
   private static final int LOG = 4;
   private static final int CATCH_UP = 5;
   private static final int LOG_CONTROL = 6;
+  private static final String LOG_GROUP = "239.196.0.1";
 
   private String endpoint(int nodeId, int offset) {
     return addresses.get(nodeId) + ":" + (base + nodeId * PER_NODE + offset);
@@ -30,6 +31,11 @@ record AeronClusterPorts(List<String> addresses, int base) {
 
   String logControl(int nodeId) {
     return endpoint(nodeId, LOG_CONTROL);
+  }
+
+  /** Returns the endpoint of a multicast log, which all nodes share. */
+  String logGroup() {
+    return LOG_GROUP + ":" + base;
   }
 
   /** Returns the value for {@code ConsensusModule.Context.clusterMembers}. */

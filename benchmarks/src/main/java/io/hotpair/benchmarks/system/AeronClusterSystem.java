@@ -52,7 +52,7 @@ public record AeronClusterSystem(
     shown.put("service", Workload.service(size).name());
     shown.put("idle strategy", tuning.idle().toString());
     shown.put("threads", tuning.describeThreads());
-    shown.put("channels", "udp, log by multi-destination-cast");
+    shown.put("channels", "udp, log by " + tuning.log());
     shown.put("mtu", Integer.toString(mtuLength));
     shown.put("file sync level", Integer.toString(tuning.fileSyncLevel()));
     shown.put(
@@ -103,7 +103,8 @@ public record AeronClusterSystem(
             tuning.threads().name(),
             tuning.isFsyncing(),
             String.join(",", ports.addresses()),
-            given.busy(busyThreads)));
+            given.busy(busyThreads),
+            tuning.log().name()));
     return command;
   }
 

@@ -2,6 +2,8 @@ package io.hotpair.benchmarks.system;
 
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.IdleMode;
 import io.hotpair.transport.channel.DriverSettings;
 import java.util.Locale;
@@ -11,7 +13,25 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
 
 /** The settings that determine Aeron Cluster's performance on a machine. */
-public record AeronClusterTuning(Idle idle, Threads threads, boolean isFsyncing) {
+public record AeronClusterTuning(Idle idle, Threads threads, boolean isFsyncing, Log log) {
+  /** How the leader sends its log. Clients send only to the leader, and always use unicast. */
+  public enum Log {
+    MULTI_DESTINATION_CAST,
+    MULTICAST;
+
+    /** Returns the transport that is like that of a Hotpair cluster. */
+    public static Log like(Settings hotpair) {
+      return hotpair.get(Setting.CHANNEL).equalsIgnoreCase("multicast")
+          ? MULTICAST
+          : MULTI_DESTINATION_CAST;
+    }
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
   /** The idle strategy of all threads of a node. */
   public enum Idle {
     /** Busy-spins, which needs a core for each thread. */

@@ -59,7 +59,10 @@ class NodeCoresIT {
             SIZE,
             AeronClusterSystem.DEFAULT_TIMEOUT,
             new AeronClusterTuning(
-                AeronClusterTuning.Idle.BACKOFF, AeronClusterTuning.Threads.SHARED, false),
+                AeronClusterTuning.Idle.BACKOFF,
+                AeronClusterTuning.Threads.SHARED,
+                false,
+                AeronClusterTuning.Log.MULTICAST),
             MTU,
             CorePlacement.SPREAD,
             false);
@@ -108,7 +111,12 @@ class NodeCoresIT {
   })
   void shouldReserveTheLastCoresOfANamedHostForThePeersThreads(
       AeronClusterTuning.Threads threads, String names) {
-    var tuning = new AeronClusterTuning(AeronClusterTuning.Idle.SLEEP, threads, false);
+    var tuning =
+        new AeronClusterTuning(
+            AeronClusterTuning.Idle.SLEEP,
+            threads,
+            false,
+            AeronClusterTuning.Log.MULTI_DESTINATION_CAST);
     assertOnlyBusy(
         new AeronClusterSystem(
             SIZE, AeronClusterSystem.DEFAULT_TIMEOUT, tuning, MTU, CorePlacement.ANY, false),
