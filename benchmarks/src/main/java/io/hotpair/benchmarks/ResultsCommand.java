@@ -60,7 +60,7 @@ final class ResultsCommand implements Callable<Integer> {
       names = "--profile",
       paramLabel = "PROFILE",
       description =
-          "'full' takes hours. 'short' takes 90"
+          "'full' takes hours. 'short' takes 100"
               + " minutes. 'smoke' only tests the commands. Default: ${DEFAULT-VALUE}.",
       defaultValue = "full")
   private Profile profile;

@@ -1,6 +1,6 @@
 package io.hotpair.benchmarks.page;
 
-import io.hotpair.benchmarks.result.Spread;
+import io.hotpair.benchmarks.result.BenchResult;
 import io.hotpair.engine.process.CommandException;
 import java.util.List;
 import java.util.Locale;
@@ -69,46 +69,39 @@ final class ReadmeResults {
     text.append(
         "[Benchmark results](docs/" + ResultsPage.FILE + ") has the commands and more.\n\n");
     text.append("| Measurement | Hotpair | Three-node Aeron Cluster |\n|---|---|---|\n");
+    Conclusions figures = new Conclusions(results);
+    figures.bench(Section.HEADLINE).ifPresent(bench -> text.append(transports(bench)));
     for (Line line : LINES) {
-      SectionResult result = results.get(line.section());
-      if (isPresentable(result)) {
-        text.append("| ")
-            .append(
-                line.title().replace("RATE", rateOf(result)).replace("TIMEOUT", timeoutOf(result)));
-        for (Optional<Spread> spread :
-            List.of(
-                line.row().in(result.bench(), Tables.HOTPAIR),
-                line.row().ofBestPeer(result.bench()))) {
-          text.append(" | ").append(spread.map(it -> cell(it, line.unit())).orElse("Not measured"));
-        }
-        text.append(" |\n");
+      if (figures.bench(line.section()).isPresent()) {
+        SectionResult result = results.get(line.section());
+        text.append(
+            row(
+                line.title().replace("RATE", rateOf(result)).replace("TIMEOUT", timeoutOf(result)),
+                figures.own(line.section(), line.row()).map(it -> it + " " + line.unit()),
+                figures.peer(line.section(), line.row()).map(it -> it + " " + line.unit())));
       }
     }
     text.append('\n');
-    SectionResult meter = results.get(Section.METER);
-    if (isPresentable(meter)) {
+    Optional<String> udp = figures.own(Section.METER, SectionLayout.PATH_OVER_UDP);
+    Optional<String> ipc = figures.own(Section.METER, SectionLayout.PATH_OVER_IPC);
+    if (udp.isPresent() && ipc.isPresent()) {
       text.append("On one thread, with no waiting for a core, an order takes ")
-          .append(ownLatency(meter, SectionLayout.PATH_OVER_UDP))
-          .append(" over UDP, and ")
-          .append(ownLatency(meter, SectionLayout.PATH_OVER_IPC))
-          .append(" over IPC.\n\n");
+          .append(udp.get() + " µs over UDP, and " + ipc.get() + " µs over IPC.\n\n");
     }
+    figures.worst().ifPresent(it -> text.append("**Where Hotpair loses.** " + it + "\n\n"));
     return text.toString();
   }
 
-  /** The README has no room for caveats, so it omits failed and meaningless runs. */
-  private static boolean isPresentable(SectionResult result) {
-    return result != null && result.failure().isEmpty() && result.profile() != Profile.SMOKE;
+  private static String transports(BenchResult bench) {
+    return row(
+        "Transport",
+        Tables.transportOf(bench, Tables.HOTPAIR),
+        Tables.transportOf(bench, Tables.PEER));
   }
 
-  private static String ownLatency(SectionResult meter, Row row) {
-    return row.in(meter.bench(), Tables.HOTPAIR)
-        .map(it -> cell(it, "µs"))
-        .orElse("an unknown time");
-  }
-
-  private static String cell(Spread spread, String unit) {
-    return Tables.rounded(spread.median()) + " " + unit;
+  private static String row(String title, Optional<String> own, Optional<String> peer) {
+    String missing = "Not measured";
+    return "| " + title + " | " + own.orElse(missing) + " | " + peer.orElse(missing) + " |\n";
   }
 
   private static String timeoutOf(SectionResult result) {

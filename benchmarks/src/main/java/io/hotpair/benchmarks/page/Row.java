@@ -38,13 +38,24 @@ record Row(String title, String figure, String label, double divisor, boolean ha
     return new Row(title, figure, newLabel, divisor, hasRatio);
   }
 
-  /** Returns the best of Aeron Cluster's setups. Only for rates is a higher value better. */
-  Optional<Spread> ofBestPeer(BenchResult result) {
+  /** Only for rates is a higher value better. */
+  boolean isHigherBetter() {
+    return figure.endsWith("/s");
+  }
+
+  /** Returns the name of Aeron Cluster's setup with the best median. */
+  Optional<String> bestPeerIn(BenchResult result) {
     Comparator<Spread> order = Comparator.comparingDouble(Spread::median);
     return result.settings().keySet().stream()
         .filter(system -> system.startsWith(Tables.PEER))
         .flatMap(system -> in(result, system).stream())
-        .min(figure.endsWith("/s") ? order.reversed() : order);
+        .min(isHigherBetter() ? order.reversed() : order)
+        .map(Spread::system);
+  }
+
+  /** Returns a system's median as the tables print it. */
+  Optional<String> medianIn(BenchResult result, String system) {
+    return in(result, system).map(it -> Tables.rounded(it.median()));
   }
 
   /** Returns a system's values in this row's unit, if they were measured. */

@@ -14,6 +14,10 @@ record SectionLayout(String title, String method, List<Row> rows) {
       Row.of("Highest rate, operations per second", "highest sustained/s");
   static final Row SATURATED_RATE =
       Row.of("Answers per second, one session", "answers/s").at("1 session");
+  static final Row RATE_OF_16 =
+      Row.of("Answers per second, 16 sessions", "answers/s").at("16 sessions");
+  static final Row FIRST_P99 = Row.of("First second, p99, µs", "first second p99 µs");
+  static final Row STEADY_P99 = Row.of("Steady state, p99, µs", "steady p99 µs");
   static final Row REPLAY_RATE = Row.of("Operations per second", "replayed/s");
   static final Row GAP = Row.millis("Gap between answers, ms", "gap µs");
 
@@ -43,6 +47,8 @@ record SectionLayout(String title, String method, List<Row> rows) {
       case HEADLINE -> headline();
       case THROUGHPUT -> throughput();
       case SATURATION -> saturation();
+      case MULTICAST -> multicast();
+      case MULTICAST_SATURATION -> multicastSaturation();
       case RECORDED -> recorded();
       case FORCED -> forced();
       case TRADERS -> traders();
@@ -117,9 +123,25 @@ record SectionLayout(String title, String method, List<Row> rows) {
                 .at("1 session"),
             NETWORK.at("1 session"),
             DISK.at("1 session"),
-            Row.of("Answers per second, 16 sessions", "answers/s").at("16 sessions"),
+            RATE_OF_16,
             Row.count("Received outputs per operation, 16 sessions", "outputs/op")
                 .at("16 sessions")));
+  }
+
+  private static SectionLayout multicast() {
+    return new SectionLayout(
+        "Warm latency with multicast",
+        """
+        Hotpair's clients and nodes send by multicast, and so does Aeron Cluster's leader. Its clients send only to the leader, and so stay on unicast.
+        """,
+        List.of(P50, P90, P99, NETWORK, UNANSWERED, STALLED, WARM_UP));
+  }
+
+  private static SectionLayout multicastSaturation() {
+    return new SectionLayout(
+        "Saturated rate with multicast",
+        "This repeats the saturated rate of one session, with the channels of the previous section.",
+        List.of(SATURATED_RATE, NETWORK.at("1 session")));
   }
 
   private static SectionLayout recorded() {
@@ -208,10 +230,8 @@ record SectionLayout(String title, String method, List<Row> rows) {
         List.of(
             Row.of("First second, p50, µs", "first second p50 µs"),
             Row.of("Steady state, p50, µs", "steady p50 µs"),
-            Row.of("Ratio of p50", "p50 / steady"),
-            Row.of("First second, p99, µs", "first second p99 µs"),
-            Row.of("Steady state, p99, µs", "steady p99 µs"),
-            Row.of("Ratio of p99", "p99 / steady"),
+            FIRST_P99,
+            STEADY_P99,
             Row.count("False suspicions", "false suspicions"),
             Row.count("Nodes' compiler time in the first two seconds, ms", "nodes JIT ms"),
             Row.count("Client's compiler time in the first two seconds, ms", "client JIT ms"),

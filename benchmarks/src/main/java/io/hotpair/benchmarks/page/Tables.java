@@ -4,6 +4,7 @@ import io.hotpair.benchmarks.result.BenchResult;
 import io.hotpair.benchmarks.result.Ratio;
 import io.hotpair.benchmarks.result.Spread;
 import io.hotpair.benchmarks.result.Table;
+import io.hotpair.engine.config.Setting;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -43,35 +44,43 @@ final class Tables {
     return system.startsWith(PEER) && system.contains(" ");
   }
 
-  /**
-   * Returns a column for each system, and the ratios of Hotpair to an older build and to the peer's
-   * best setup.
-   */
+  /** Returns the transport on which a system has replicated, if its settings name it. */
+  static Optional<String> transportOf(BenchResult result, String system) {
+    Map<String, String> settings = result.settings().getOrDefault(system, Map.of());
+    return Optional.ofNullable(settings.get(Setting.CHANNEL.key()))
+        .or(
+            () ->
+                Optional.ofNullable(settings.get("channels"))
+                    .map(text -> text.endsWith("multicast") ? "multicast" : "unicast"));
+  }
+
+  /** Returns a column for each system. */
   static String bySystem(BenchResult result, List<Row> rows) {
-    List<String> systems = List.copyOf(result.settings().keySet());
-    List<String> heads = new ArrayList<>(List.of("Measurement"));
-    systems.forEach(system -> heads.add(titleOf(system)));
-    Table table = new Table(heads.toArray(String[]::new));
-    String best = systems.stream().anyMatch(Tables::isFurtherSetup) ? "best " : "";
-    for (Row row : rows) {
-      List<String> key = List.of(row.title());
-      for (String system : systems) {
-        Optional<Spread> spread = row.in(result, system);
-        spread.ifPresent(it -> table.put(key, titleOf(system), cell(it)));
-        if (!system.startsWith(PEER)) {
-          spread
-              .flatMap(it -> ratio(result, row, it))
-              .ifPresent(it -> table.put(key, "Hotpair against " + titleOf(system), it));
-        }
+    Table table = new Table("Measurement");
+    for (String system : result.settings().keySet()) {
+      transportOf(result, system)
+          .ifPresent(it -> table.put(List.of("Transport"), titleOf(system), it));
+      for (Row row : rows) {
+        row.in(result, system)
+            .ifPresent(it -> table.put(List.of(row.title()), titleOf(system), cell(it)));
       }
-      row.ofBestPeer(result)
-          .flatMap(it -> ratio(result, row, it))
-          .ifPresent(it -> table.put(key, "Hotpair against " + best + "Aeron Cluster", it));
     }
     return table.toString();
   }
 
-  /** Compares Hotpair with another system, if there are enough pairs to rule out chance. */
+  /** Compares Hotpair with each other system, if there are enough pairs to rule out chance. */
+  static Optional<String> ratios(BenchResult result, List<Row> rows) {
+    Table table = new Table("Hotpair against");
+    for (String system : result.settings().keySet()) {
+      for (Row row : rows) {
+        row.in(result, system)
+            .flatMap(other -> ratio(result, row, other))
+            .ifPresent(it -> table.put(List.of(row.title()), titleOf(system), it));
+      }
+    }
+    return table.rows().size() > 1 ? Optional.of(table.toString()) : Optional.empty();
+  }
+
   private static Optional<String> ratio(BenchResult result, Row row, Spread other) {
     return result.ratios().stream()
         .filter(it -> row.hasRatio() && it.system().equals(HOTPAIR))
@@ -79,7 +88,15 @@ final class Tables {
         .filter(it -> it.figure().equals(other.figure()))
         .filter(Ratio::hasEnoughPairs)
         .findFirst()
-        .map(Ratio::verdict);
+        .flatMap(pairs -> row.in(result, HOTPAIR).map(own -> verdict(row, own, other, pairs)));
+  }
+
+  /** Divides the medians as they are printed, so that a reader gets the same ratio. */
+  private static String verdict(Row row, Spread own, Spread other, Ratio pairs) {
+    return Ratio.text(round(own.median()) / round(other.median()))
+        + ("; won " + (row.isHigherBetter() ? pairs.higher() : pairs.lower()))
+        + (" of " + pairs.pairs())
+        + (pairs.pairsAgree() ? "" : " (not significant)");
   }
 
   /** Returns a column of Hotpair's results for each label, with the given heading. */
@@ -130,12 +147,15 @@ final class Tables {
         : rounded(median) + " (" + rounded(least) + " to " + rounded(most) + ")";
   }
 
-  /** Short runs justify no more than three significant digits. */
   static String rounded(double value) {
-    return number(
-        Double.isFinite(value) && value >= 1000
-            ? BigDecimal.valueOf(value).round(new MathContext(3)).doubleValue()
-            : value);
+    return number(value >= 1000 ? round(value) : value);
+  }
+
+  /** Short runs justify no more than three significant digits. */
+  private static double round(double value) {
+    return Double.isFinite(value)
+        ? BigDecimal.valueOf(value).round(new MathContext(3)).doubleValue()
+        : value;
   }
 
   /** Formats a number. Counts get no decimals. */

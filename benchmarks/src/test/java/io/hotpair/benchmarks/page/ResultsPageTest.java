@@ -52,10 +52,40 @@ class ResultsPageTest {
       runs.add(run(Tables.OLDER, pair, pair == 1 ? 90 : 200));
     }
     String page = page(Map.of(Section.HEADLINE, headline("", runs)));
-    assertContains(page, "| Hotpair against Older build | Hotpair against best Aeron Cluster |");
+    assertContains(page, "| 100 | 500 | 400 | 200 (90 to 200) |");
     assertContains(
         page,
-        "| 100 | 500 | 400 | 200 (90 to 200) | 2.00 times lower (not significant) | 4.00 times lower |");
+        "| 5.00 times lower; won 6 of 6 | 4.00 times lower; won 6 of 6"
+            + " | 2.00 times lower; won 5 of 6 (not significant) |");
+  }
+
+  @Test
+  void shouldPrintTheRatioOfThePrintedMediansWhateverThePairsShow() {
+    double[] own = {1_300, 1_341, 1_341, 2_000, 2_100, 1_000, 1_100};
+    double[] peer = {1_000, 1_100, 1_200, 1_338, 1_400, 1_500, 1_600};
+    List<RunResult> runs = new ArrayList<>();
+    for (int pair = 0; pair < own.length; pair++) {
+      runs.add(run(Tables.HOTPAIR, pair, own[pair]));
+      runs.add(run(PEER, pair, peer[pair]));
+    }
+    assertContains(page(Map.of(Section.HEADLINE, headline("", runs))), "| equal; won 2 of 7 (not");
+  }
+
+  @Test
+  void shouldConcludeFromOneSetupOfThePeer() {
+    List<RunResult> runs =
+        List.of(
+            percentiles(Tables.HOTPAIR, 100, 900),
+            percentiles(PEER, 300, 5_000),
+            percentiles(OTHER_SETUP, 400, 2_000));
+    Map<Section, SectionResult> results = Map.of(Section.HEADLINE, headline("", runs));
+    assertContains(page(results), "Aeron Cluster's 300 µs, and its p99 is 900 against 5,000 µs.");
+    assertContains(ReadmeResults.update(README, results), "p99 | 900 µs | 5,000 µs |");
+  }
+
+  private static RunResult percentiles(String system, double p50, double p99) {
+    Map<String, Double> figures = Map.of("p50 µs", p50, "p99 µs", p99);
+    return new RunResult(system, "10,000/s", 1, figures, List.of(), List.of());
   }
 
   @Test
