@@ -61,8 +61,9 @@ final class TransferWindow {
       onArrival(received, nowNs);
     }
     if (nowNs - activeNs >= timeoutNs) {
-      // The primary counts the requests that it cannot serve, so only a running transfer backs off.
-      timeoutNs = hasAdvanced ? Math.min(MAX_BACKOFF_NS, 2 * timeoutNs) : timeoutNs;
+      // Only a running transfer backs off. The primary counts the requests that it cannot serve,
+      // and may delete the snapshot that one request has opened before a late one arrives.
+      timeoutNs = hasAdvanced ? Math.min(MAX_BACKOFF_NS, 2 * timeoutNs) : usualTimeoutNs();
       return restart(nowNs);
     }
     long inFlight = to - position;
@@ -90,11 +91,15 @@ final class TransferWindow {
       timedFrom = NONE;
       roundTrip.onSample(sampleNs);
       shortestNs = Math.min(shortestNs, sampleNs);
-      // The stream needs another round trip to repair a loss by itself.
-      timeoutNs = Math.max(MIN_TIMEOUT_NS, 2 * roundTrip.timeoutNs());
+      timeoutNs = usualTimeoutNs();
       long inRoundTrip = (long) ((position - timedAtPosition) * ((double) shortestNs / sampleNs));
       window = isDistant() ? Math.max(least, Math.min(most, 2 * inRoundTrip)) : least;
     }
+  }
+
+  /** The stream needs another round trip to repair a loss by itself. */
+  private long usualTimeoutNs() {
+    return Math.max(MIN_TIMEOUT_NS, 2 * roundTrip.timeoutNs());
   }
 
   private boolean isDistant() {

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +46,15 @@ class TransferWindowTest {
     for (long position = 0; position < 10_000; position += 128) {
       assertEquals(position % 256 == 0, window.isDue(position, position * 1_000));
     }
+  }
+
+  @Test
+  void shouldEndTheBackoffOnceNothingArrivesAnyMore() {
+    window.isDue(0, 0);
+    window.isDue(1, MS);
+    List<Integer> requestsMs =
+        IntStream.rangeClosed(2, 110).filter(ms -> window.isDue(1, ms * MS)).boxed().toList();
+    assertEquals(List.of(21, 61, 81, 101), requestsMs);
   }
 
   private void run(int roundTripMs, int outageMs) {
