@@ -429,7 +429,7 @@ public final class FaultPlan {
   }
 
   /** Keeps the clients from submitting new operations, while faults are injected. */
-  void idleFor(long durationNs) {
+  private void idleFor(long durationNs) {
     idleUntilNs = sim.nowNs() + durationNs;
   }
 

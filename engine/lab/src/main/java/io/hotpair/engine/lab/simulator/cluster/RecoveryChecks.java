@@ -16,6 +16,7 @@ public final class RecoveryChecks {
   private final SimRun sim;
   private final String prefix;
   private long exceededHolds;
+  private boolean isLoadPaused;
 
   /** The prefix names the cluster in a violation. */
   RecoveryChecks(SimRun sim, String prefix) {
@@ -58,11 +59,16 @@ public final class RecoveryChecks {
       throw notRecovered();
     }
     // The load outruns the drawn hold during each transfer, so a replica can join only in a pause.
-    sim.faults().idleFor(LIVENESS_NS);
+    isLoadPaused = true;
     if (!sim.await(condition, LIVENESS_NS)) {
       throw notRecovered();
     }
-    sim.faults().idleFor(0);
+    isLoadPaused = false;
+  }
+
+  /** Returns whether clients must wait with operations, and with queries, which can be records. */
+  boolean isLoadPaused() {
+    return isLoadPaused;
   }
 
   /** Notes that the retention settings have made a primary prune what a joining replica needs. */

@@ -168,7 +168,7 @@ final class Workload implements SessionListener {
     }
     if (isAsking && nowNs >= nextQueryNs && asked == null) {
       nextQueryNs = nowNs + random.about(sim.parameters().thinkNs());
-      if (query == null && !isStopped) {
+      if (query == null && !isStopped && !sim.recovery().isLoadPaused()) {
         boolean isLinearizable = random.happens(0.5);
         query =
             new Query(
@@ -217,6 +217,7 @@ final class Workload implements SessionListener {
         extra--;
       } else if (isStopped
           || sim.faults().isIdle()
+          || sim.recovery().isLoadPaused()
           || !(isUnlimited || isFlooding || sim.offerOne())) {
         return false;
       }
