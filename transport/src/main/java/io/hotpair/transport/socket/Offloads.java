@@ -26,8 +26,9 @@ public final class Offloads {
 
   private Offloads() {}
 
-  /** Returns whether this process has loaded the system calls. */
+  /** Returns whether this process has loaded the system calls. It loads no further ones later. */
   public static boolean areLinked() {
+    TimeSlice.load();
     return UdpCalls.areAvailable();
   }
 

@@ -34,6 +34,11 @@ final class TimeSlice {
 
   private static native long syscall(long number, long thread, int[] attributes, long a, long b);
 
+  /** Maps the C library now, instead of at the first call of {@link #shorten}. */
+  static void load() {
+    // The class's initialization does that.
+  }
+
   private static boolean link() {
     try {
       if (!UdpCalls.areAvailable()
