@@ -324,6 +324,11 @@
                     </artifactItem>
                     <artifactItem>
                       <groupId>net.openhft</groupId>
+                      <artifactId>chronicle-wire</artifactId>
+                      <version>2.25ea15</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>net.openhft</groupId>
                       <artifactId>chronicle-threads</artifactId>
                       <version>2.25ea6</version>
                     </artifactItem>

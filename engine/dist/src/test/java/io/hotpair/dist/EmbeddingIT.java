@@ -16,6 +16,7 @@ import io.hotpair.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -71,18 +72,22 @@ class EmbeddingIT {
   }
 
   /** Puts other versions, such as agrona-2.2.4, before Hotpair's libraries on the class path. */
-  private Program with(String others, String role) {
-    String first =
-        Stream.of(others.split(" "))
-            .map(name -> TARGET.resolve("other-versions/" + name + ".jar:").toString())
-            .collect(Collectors.joining());
-    String classPath = first + TARGET.resolve("test-classes") + ":" + LIB + "/*";
+  private Program with(String others, String role) throws IOException {
+    StringBuilder first = new StringBuilder();
+    for (String name : others.split(" ", -1)) {
+      // A copy, because Chronicle's manifests would add the other old jars beside them.
+      Path jar = TARGET.resolve("other-versions/" + name + ".jar");
+      Path copy = directory.resolve(jar.getFileName());
+      first.append(Files.copy(jar, copy, StandardCopyOption.REPLACE_EXISTING)).append(':');
+    }
+    String classPath = first.toString() + TARGET.resolve("test-classes") + ":" + LIB + "/*";
     return java(JAVA, OPTIONS, "-cp", classPath, MAIN, role);
   }
 
   @Test
-  void shouldFailOverWithOlderVersionsThatWork() {
-    assertEquals(COUNTED, with("disruptor-3.4.4 chronicle-queue-5.25ea16", "pair").expect(0));
+  void shouldFailOverWithOlderVersionsThatWork() throws IOException {
+    String chronicle = "chronicle-queue-5.25ea16 chronicle-wire-2.25ea15 chronicle-threads-2.25ea6";
+    assertEquals(COUNTED, with("disruptor-3.4.4 " + chronicle, "pair").expect(0));
   }
 
   @ParameterizedTest
@@ -96,7 +101,7 @@ class EmbeddingIT {
     "client, aeron-driver, 1.50.0, Aeron 1.51.x, io.aeron:aeron-driver:1.51"
   })
   void shouldRefuseAnUnsuitableVersionInOneLine(
-      String role, String artifact, String version, String need, String pin) {
+      String role, String artifact, String version, String need, String pin) throws IOException {
     String jar = artifact + "-" + version;
     String refusal = with(jar, role).expect(1);
     assertEquals(1, refusal.lines().count(), refusal);
@@ -104,7 +109,7 @@ class EmbeddingIT {
   }
 
   @Test
-  void shouldStartAWatchdogWithLibrariesThatOnlyANodeCannotUse() {
+  void shouldStartAWatchdogWithLibrariesThatOnlyANodeCannotUse() throws IOException {
     assertEquals("", with("disruptor-2.10.4 chronicle-wire-2.24ea14", "watchdog").expect(0));
   }
 

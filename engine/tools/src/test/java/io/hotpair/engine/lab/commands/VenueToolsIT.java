@@ -365,13 +365,7 @@ class VenueToolsIT {
         switch (tool) {
           case "check" -> CommandRun.of(command, "--count=1200");
           case "simulate" ->
-              CommandRun.of(
-                  command,
-                  "--seeds=20",
-                  "--nodes=2",
-                  "--kinds=transient",
-                  "--no-twice",
-                  "--trace=0");
+              CommandRun.of(command, "--seeds=20", "--nodes=2", "--kinds=transient", "--no-twice");
           case "drill" ->
               CommandRun.of(
                   command,

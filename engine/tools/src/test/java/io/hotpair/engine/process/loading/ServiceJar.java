@@ -8,6 +8,7 @@ import com.example.helpdesk.Escalation;
 import com.example.helpdesk.HelpDesk;
 import com.example.helpdesk.Requests;
 import io.hotpair.engine.orderbook.OrderBookService;
+import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.testing.TestFiles;
@@ -109,7 +110,8 @@ public final class ServiceJar {
     List<String> arguments =
         new ArrayList<>(List.of("-proc:none", "-encoding", "UTF-8", "-d", classes.toString()));
     String needed =
-        Stream.of(ReplicatedService.class, DirectBuffer.class, OrderBookService.class)
+        Stream.of(
+                ReplicatedService.class, Replica.class, DirectBuffer.class, OrderBookService.class)
             .map(type -> placeOf(type).toString())
             .collect(Collectors.joining(File.pathSeparator));
     arguments.addAll(List.of("-cp", needed));
