@@ -18,6 +18,11 @@
   </properties>
 
   <dependencies>
+    <!-- Named here, so that the tests' libraries cannot change the order of its own in the archive. -->
+    <dependency>
+      <groupId>io.hotpair</groupId>
+      <artifactId>hotpair-operator</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.hotpair</groupId>
       <artifactId>hotpair-tools</artifactId>
