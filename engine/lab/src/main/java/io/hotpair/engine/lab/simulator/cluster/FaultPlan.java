@@ -429,7 +429,7 @@ public final class FaultPlan {
   }
 
   /** Keeps the clients from submitting new operations, while faults are injected. */
-  private void idleFor(long durationNs) {
+  void idleFor(long durationNs) {
     idleUntilNs = sim.nowNs() + durationNs;
   }
 

@@ -16,7 +16,6 @@ public final class RecoveryChecks {
   private final SimRun sim;
   private final String prefix;
   private long exceededHolds;
-  private boolean isLoadPaused;
 
   /** The prefix names the cluster in a violation. */
   RecoveryChecks(SimRun sim, String prefix) {
@@ -59,16 +58,11 @@ public final class RecoveryChecks {
       throw notRecovered();
     }
     // The load outruns the drawn hold during each transfer, so a replica can join only in a pause.
-    isLoadPaused = true;
+    sim.faults().idleFor(LIVENESS_NS);
     if (!sim.await(condition, LIVENESS_NS)) {
       throw notRecovered();
     }
-    isLoadPaused = false;
-  }
-
-  /** Returns whether clients must wait with operations, and with queries, which can be records. */
-  boolean isLoadPaused() {
-    return isLoadPaused;
+    sim.faults().idleFor(0);
   }
 
   /** Notes that the retention settings have made a primary prune what a joining replica needs. */

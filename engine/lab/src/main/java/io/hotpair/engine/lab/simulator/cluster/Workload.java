@@ -168,7 +168,7 @@ final class Workload implements SessionListener {
     }
     if (isAsking && nowNs >= nextQueryNs && asked == null) {
       nextQueryNs = nowNs + random.about(sim.parameters().thinkNs());
-      if (query == null && !isStopped && !sim.recovery().isLoadPaused()) {
+      if (query == null && !isStopped) {
         boolean isLinearizable = random.happens(0.5);
         query =
             new Query(
@@ -217,7 +217,6 @@ final class Workload implements SessionListener {
         extra--;
       } else if (isStopped
           || sim.faults().isIdle()
-          || sim.recovery().isLoadPaused()
           || !(isUnlimited || isFlooding || sim.offerOne())) {
         return false;
       }

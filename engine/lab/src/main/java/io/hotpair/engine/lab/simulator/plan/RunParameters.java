@@ -180,9 +180,6 @@ public final class RunParameters {
     StorageParameters drawnStorage =
         StorageParameters.draw(
             has(Fault.SHORT_RETENTION), sizes.configuration().digestInterval(), random.split());
-    if (options.kind() == RunKind.LONG_LIFE && options.userService().isPresent()) {
-      drawnStorage = drawnStorage.withAmpleHold();
-    }
     storage = isScripted ? drawnStorage.fetchableWith(sizes.capacities()) : drawnStorage;
     secondAnswerNs = random.happens(0.8) ? random.scaled(MS, 15 * MS) : 0;
 

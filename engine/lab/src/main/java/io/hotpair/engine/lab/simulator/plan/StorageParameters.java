@@ -23,7 +23,6 @@ public record StorageParameters(
   private static final long NO_LIMIT = 1L << 50;
   private static final int FULL_CORE = 100;
   private static final int MAX_TRANSFER_TURNS = 24;
-  private static final long AMPLE_HOLD_RECORDS = 10_000;
 
   /** Draws the same random numbers whatever the faults, so that a failed run can be minimized. */
   static StorageParameters draw(boolean isRetentionShort, long digestInterval, SimRandom random) {
@@ -67,24 +66,6 @@ public record StorageParameters(
     long perTurn = Math.min(perCycle, capacities.of(Capacity.SNAPSHOT_WINDOW_BYTES));
     int fetchable = (int) Math.min(padding, MAX_TRANSFER_TURNS * perTurn);
     return new StorageParameters(snapshots, outputs, segmentBytes, fetchable, threadShare);
-  }
-
-  /**
-   * Returns these settings with a hold that outlasts the transfer of a user's state. No draw limits
-   * that state, and a real cluster's hold would have to suit it too.
-   */
-  StorageParameters withAmpleHold() {
-    SnapshotSettings ample =
-        new SnapshotSettings(
-            snapshots.schedule(),
-            snapshots.primaryFactor(),
-            snapshots.cpuPercent(),
-            snapshots.keep(),
-            snapshots.policy(),
-            snapshots.archive(),
-            AMPLE_HOLD_RECORDS,
-            snapshots.diskLowBytes());
-    return new StorageParameters(ample, outputs, segmentBytes, padding, threadShare);
   }
 
   /** Returns whether a limit of the output log is one that a run can reach. */
