@@ -587,7 +587,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   private void requireStateIsReplaced(TestNode source) {
     Optional<String> fault = nodes[0].restoreFault().or(nodes[1]::restoreFault);
     // The instances of a service that has diverged would differ whatever readSnapshot does.
-    if (Stream.of(nodes).allMatch(node -> node.failure() == null)) {
+    if (Stream.of(nodes).noneMatch(TestNode::hasDiverged)) {
       fault = fault.or(source::checkUsedInstance);
     }
     if (fault.isPresent()) {
