@@ -62,7 +62,7 @@ final class TransferWindow {
     }
     if (nowNs - activeNs >= timeoutNs) {
       // Only a running transfer backs off. The primary counts the requests that it cannot serve,
-      // and may delete the snapshot that one request has opened before a late one arrives.
+      // and may delete the snapshot that it has opened if the next request is late.
       timeoutNs = hasAdvanced ? Math.min(MAX_BACKOFF_NS, 2 * timeoutNs) : usualTimeoutNs();
       return restart(nowNs);
     }
