@@ -3,7 +3,6 @@ package io.hotpair.kit;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.Notice;
-import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.snapshot.RestoreChecks;
 import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.kernel.state.SnapshotException;
@@ -106,12 +105,6 @@ final class TestNode implements AutoCloseable {
   /** Returns the error that stopped the node, or null. */
   Throwable failure() {
     return failure;
-  }
-
-  boolean hasDiverged() {
-    Throwable cause = failure;
-    return cause != null
-        && NoticeCode.of(String.valueOf(cause.getMessage())) == NoticeCode.STATE_DIVERGED;
   }
 
   /** Fails the test if the service has ever read outside its input. */

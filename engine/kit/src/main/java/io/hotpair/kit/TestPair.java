@@ -16,6 +16,7 @@ import io.hotpair.engine.internal.host.PortSearch;
 import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
+import io.hotpair.engine.replica.DivergenceException;
 import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.transport.channel.Topology;
@@ -587,7 +588,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   private void requireStateIsReplaced(TestNode source) {
     Optional<String> fault = nodes[0].restoreFault().or(nodes[1]::restoreFault);
     // The instances of a service that has diverged would differ whatever readSnapshot does.
-    if (Stream.of(nodes).noneMatch(TestNode::hasDiverged)) {
+    if (Stream.of(nodes).noneMatch(node -> node.failure() instanceof DivergenceException)) {
       fault = fault.or(source::checkUsedInstance);
     }
     if (fault.isPresent()) {
