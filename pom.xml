@@ -6,7 +6,7 @@
 
   <groupId>io.hotpair</groupId>
   <artifactId>hotpair-parent</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>Hotpair</name>
   <description>Runs a deterministic service as a replicated state machine, with a hot standby and automatic failover.</description>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.hotpair</groupId>
     <artifactId>hotpair-parent</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
   </parent>
   <artifactId>hotpair-benchmarks</artifactId>
   <name>Hotpair benchmarks</name>

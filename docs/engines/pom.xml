@@ -19,7 +19,7 @@
     <dependency>
       <groupId>io.hotpair</groupId>
       <artifactId>hotpair-core</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

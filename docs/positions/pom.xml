@@ -18,7 +18,7 @@
     <dependency>
       <groupId>io.hotpair</groupId>
       <artifactId>hotpair-core</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -18,12 +18,12 @@
     <dependency>
       <groupId>io.hotpair</groupId>
       <artifactId>hotpair-core</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
     <dependency>
       <groupId>io.hotpair</groupId>
       <artifactId>hotpair-test-kit</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
