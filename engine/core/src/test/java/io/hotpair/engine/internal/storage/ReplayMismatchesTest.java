@@ -69,6 +69,17 @@ class ReplayMismatchesTest {
   }
 
   @Test
+  void shouldNotAwaitTheStartOfAnEpochThatItsSnapshotContains() {
+    long lossEpoch = host.node.lossEpoch().stated();
+    assertTrue(lossEpoch > 0);
+    host.launch("rebuilt", 1);
+
+    host.node.lossEpoch().awaitStartOf(host.files.journal().epochs().lastEpoch());
+
+    assertEquals(lossEpoch, host.node.lossEpoch().stated());
+  }
+
+  @Test
   void shouldStopAPrimaryUntilAnOperatorAcceptsItsResults() throws IOException {
     host.launch("changed", 2);
     Throwable failure = failureOf(host::lead);

@@ -11,7 +11,6 @@ import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.sessions.SessionFeed;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.Journal;
-import io.hotpair.journal.record.EpochTable;
 
 /**
  * Publishes the node's role to other threads ({@link SharedRole}) and reports its changes as
@@ -71,7 +70,7 @@ final class RolePublisher {
         events.onSequencing(epoch, journal.epochs().lastSequence());
       }
       if (isAnswering && !sharedRole.isAnswering()) {
-        awaitLastEpoch();
+        applyStage.state().lossEpoch().awaitStartOf(journal.epochs().lastEpoch());
       }
       sequencingEpoch = epoch;
       lastSequenceAtChange = journal.epochs().lastSequence();
@@ -86,13 +85,6 @@ final class RolePublisher {
     if (state != reportedState) {
       reportedState = state;
       events.onState(state);
-    }
-  }
-
-  private void awaitLastEpoch() {
-    EpochTable epochs = journal.epochs();
-    if (epochs.epochOf(applyStage.applied()) < epochs.lastEpoch()) {
-      applyStage.state().lossEpoch().awaitStartOf(epochs.lastEpoch());
     }
   }
 

@@ -25,7 +25,7 @@ public final class LossEpoch {
   }
 
   /**
-   * Notes that this node serves before it has applied the start of an epoch. That record may report
+   * Notes the journal's last epoch when this node begins to serve. That epoch's start may report
    * that the outputs before it have been replaced (S9). Thread-safe.
    */
   public void awaitStartOf(long epoch) {
@@ -79,13 +79,17 @@ public final class LossEpoch {
     checkedUpTo = epoch;
   }
 
+  /** Notes the epoch of a restored snapshot, which covers every report up to that epoch's start. */
+  public void onRestored(long epoch) {
+    checkedUpTo = epoch;
+  }
+
   long applied() {
     return applied;
   }
 
   void restore(long value) {
     checkedUpTo = 0;
-    awaited = 0;
     applied = value;
   }
 }

@@ -58,8 +58,17 @@ class LossEpochTest {
 
     loss.onRecord(7, 7);
     assertEquals(7, loss.stated());
+  }
+
+  @Test
+  void shouldAwaitTheLastEpochAcrossTheRestoreOfAnOlderSnapshot() {
+    loss.awaitStartOf(7);
+    loss.restore(3);
+    loss.onRestored(5);
+    assertEquals(0, loss.stated());
 
     loss.restore(7);
+    loss.onRestored(7);
     assertEquals(7, loss.stated());
   }
 

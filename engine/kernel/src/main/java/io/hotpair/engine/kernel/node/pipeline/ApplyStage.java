@@ -306,6 +306,7 @@ public final class ApplyStage {
     epoch = snapshot.header().epoch();
     timestampNs = snapshot.header().timestampNs();
     replayCheck.onRestored(lastApplied);
+    state.lossEpoch().onRestored(epoch);
     sharedTimestampNs.lazySet(timestampNs);
   }
 
