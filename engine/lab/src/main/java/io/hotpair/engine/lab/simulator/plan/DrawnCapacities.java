@@ -4,6 +4,7 @@ import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The value of each {@link Capacity} in one cluster. A run is too short to reach most real ones.
@@ -15,6 +16,14 @@ public final class DrawnCapacities {
 
   /** The share of runs in which all capacities are those of production. */
   private static final double UNCHANGED = 0.05;
+
+  /** These set the rate at which a snapshot reaches a joining replica. */
+  private static final Set<Capacity> TRANSFER =
+      Set.of(
+          Capacity.SNAPSHOT_CHUNK_BYTES,
+          Capacity.SNAPSHOT_CHUNKS_PER_CYCLE,
+          Capacity.SNAPSHOT_WINDOW_BYTES,
+          Capacity.SNAPSHOT_FSYNC_BYTES);
 
   private final Map<Capacity, Long> changed;
 
@@ -56,6 +65,15 @@ public final class DrawnCapacities {
       values.put(Capacity.OUTPUT_PACK_BYTES, halfSlab);
     }
     return drawn;
+  }
+
+  DrawnCapacities withProductionTransfers() {
+    if (changed.isEmpty()) {
+      return this;
+    }
+    Map<Capacity, Long> values = new EnumMap<>(changed);
+    values.keySet().removeAll(TRANSFER);
+    return new DrawnCapacities(values);
   }
 
   private static Range tinyRangeOf(Capacity capacity) {

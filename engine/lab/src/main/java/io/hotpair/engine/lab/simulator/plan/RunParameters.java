@@ -176,6 +176,9 @@ public final class RunParameters {
     deployment = isScripted || isFocused ? Deployment.USUAL : owners;
     boolean leaksNames = isScripted || has(Fault.API_MISUSE);
     Sizes drawnSizes = Sizes.draw(isScripted, isLinked, leaksNames, random.split());
+    if (isLong && options.userService().isPresent()) {
+      drawnSizes = drawnSizes.withProductionTransfers();
+    }
     sizes = stress == null ? drawnSizes : Sizes.USUAL;
     StorageParameters drawnStorage =
         StorageParameters.draw(

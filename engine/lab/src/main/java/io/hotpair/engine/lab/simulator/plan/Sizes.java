@@ -90,6 +90,14 @@ public record Sizes(
                 : 0));
   }
 
+  /**
+   * Returns these sizes with the transfer rate of production. A drawn rate suits only a snapshot
+   * that {@link StorageParameters#fetchableWith} has cut to size, and a user's state cannot be cut.
+   */
+  Sizes withProductionTransfers() {
+    return new Sizes(capacities.withProductionTransfers(), configuration, pipeline, streams, load);
+  }
+
   /** Returns whether lagging subscribers are served as fast as the runs' deadlines assume. */
   public boolean hasUsualOutputs() {
     return load.longestOperation() == 0 && capacities == DrawnCapacities.PRODUCTION;
