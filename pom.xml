@@ -343,6 +343,7 @@
           <java>
             <includes>
               <include>src/main/java/**/*.java</include>
+              <include>src/main/module/*.java</include>
               <include>src/test/java/**/*.java</include>
             </includes>
             <googleJavaFormat>
@@ -378,6 +379,8 @@
           <excludePackageNames>*.internal:*.internal.*:*.kernel:*.kernel.*:*.sbe</excludePackageNames>
           <detectJavaApiLink>false</detectJavaApiLink>
           <notimestamp>true</notimestamp>
+          <!-- On the class path, because the plugin hides automatic modules from those with a descriptor. -->
+          <legacyMode>true</legacyMode>
         </configuration>
         <executions>
           <execution>
@@ -520,6 +523,51 @@
                 </configuration>
               </execution>
             </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Compiles a module's descriptor by itself, once its dependencies are jars with module names.
+         The module's other sources and its tests thus stay on the class path. -->
+    <profile>
+      <id>descriptor</id>
+      <activation>
+        <file>
+          <exists>src/main/module</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>descriptor</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>compile</goal>
+                </goals>
+                <configuration>
+                  <compileSourceRoots>${project.basedir}/src/main/module</compileSourceRoots>
+                  <multiReleaseOutput>true</multiReleaseOutput>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xlint:-requires-automatic,-requires-transitive-automatic</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <configuration>
+              <archive>
+                <manifestEntries>
+                  <Multi-Release>true</Multi-Release>
+                </manifestEntries>
+              </archive>
+            </configuration>
           </plugin>
         </plugins>
       </build>

@@ -118,6 +118,7 @@
                   <artifact>*:*</artifact>
                   <excludes>
                     <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/versions/*/module-info.class</exclude>
                     <exclude>META-INF/LICENSE*</exclude>
                     <exclude>META-INF/services/javax.annotation.processing.Processor</exclude>
                     <exclude>org/agrona/DirectBuffer.class</exclude>

@@ -3,6 +3,7 @@ package io.hotpair.dist;
 import static io.hotpair.testing.Program.JAVA;
 import static io.hotpair.testing.TestFiles.HOME;
 import static io.hotpair.testing.TextAssertions.assertContains;
+import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -29,6 +30,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the unpacked archive from another directory, without Maven or a JDK. */
 class ArchiveIT {
@@ -87,6 +90,25 @@ class ArchiveIT {
 
     assertTrue(names.contains("io.hotpair.core"), names::toString);
     assertTrue(names.stream().allMatch(name -> name.startsWith("io.hotpair.")), names::toString);
+  }
+
+  /** Only the descriptor is compiled as a module, so the compiler cannot tell what it lacks. */
+  @ParameterizedTest
+  @ValueSource(strings = {"core", "tools"})
+  void shouldExportEveryPackageAndCompileAsAModule(String name) throws IOException {
+    Path lib = archive.resolve("lib");
+    Path jar = only(lib, "hotpair-" + name + "-*.jar");
+    ModuleDescriptor module = ModuleFinder.of(jar).findAll().iterator().next().descriptor();
+    assertEquals(
+        module.packages(),
+        module.exports().stream().map(ModuleDescriptor.Exports::source).collect(toSet()));
+
+    Path javac = Path.of(System.getProperty("java.home"), "bin", "javac");
+    List<Path> sources =
+        TestFiles.walk(HOME.resolve("engine/" + name + "/src/main"))
+            .filter(file -> file.toString().endsWith(".java"))
+            .toList();
+    Program.of(javac, "-proc:none", "-p", lib, "-d", directory.resolve(name), sources).expect(0);
   }
 
   @Test
