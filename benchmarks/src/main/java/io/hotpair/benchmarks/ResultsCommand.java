@@ -60,8 +60,8 @@ final class ResultsCommand implements Callable<Integer> {
       names = "--profile",
       paramLabel = "PROFILE",
       description =
-          "'full' takes hours. 'short' takes 100"
-              + " minutes. 'smoke' only tests the commands. Default: ${DEFAULT-VALUE}.",
+          "'full' takes many hours. 'short' takes about two"
+              + " hours. 'smoke' only tests the commands. Default: ${DEFAULT-VALUE}.",
       defaultValue = "full")
   private Profile profile;
 

@@ -116,7 +116,7 @@ final class ResultsPage {
     if (section == Section.HEADLINE || section == Section.RECORDED) {
       paragraph(ordersOf(result));
     }
-    SvgPlots plots = new SvgPlots(result, Tables::titleOf);
+    SvgPlots plots = new SvgPlots(result, system -> Tables.titleOf(result, system));
     Optional<SvgPlots.Image> plot =
         switch (section) {
           case HEADLINE, SETUPS -> plots.percentiles();

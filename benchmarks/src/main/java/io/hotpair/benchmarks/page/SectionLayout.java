@@ -70,6 +70,7 @@ record SectionLayout(String title, String method, List<Row> rows) {
         """
         One thread drives a client, a subscriber and both nodes, with Aeron and the journals. No thread waits for a core or a network, so the
         time from an order's offer to its answer is what the software itself costs. The values are means of one-second slices.
+        UDP means multicast here.
         """,
         List.of(
             PATH_OVER_IPC,

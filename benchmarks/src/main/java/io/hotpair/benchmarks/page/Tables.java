@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Renders results as Markdown tables. */
 final class Tables {
@@ -23,21 +25,26 @@ final class Tables {
   static final String OLDER = "hotpair other build";
 
   private static final String OLDER_IN_METER = "other build";
-  private static final Map<String, String> TITLES =
-      Map.of(HOTPAIR, "Hotpair", OLDER, "Older build", OLDER_IN_METER, "Older build");
+
+  /** An archive unpacks to a directory whose name ends in its release. */
+  private static final Pattern OLDER_RELEASE =
+      Pattern.compile("--against-build hotpair-([0-9.]+)( |$)");
 
   private Tables() {}
 
   /** Returns a system's name for readers. A variant of Hotpair is named after the variant. */
-  static String titleOf(String system) {
+  static String titleOf(BenchResult result, String system) {
+    if (system.equals(OLDER) || system.equals(OLDER_IN_METER)) {
+      Matcher release = OLDER_RELEASE.matcher(result.command());
+      return release.find() ? "Hotpair " + release.group(1) : "Older build";
+    }
     if (system.startsWith(PEER)) {
       // The first word may end in a timeout, and a second word names a further setup.
       return "Aeron Cluster"
           + (isFurtherSetup(system) ? "," + system.substring(system.indexOf(' ')) : "");
     }
     String variant = system.replaceFirst("^" + HOTPAIR + " ", "");
-    return TITLES.getOrDefault(
-        system, variant.substring(0, 1).toUpperCase(Locale.ROOT) + variant.substring(1));
+    return variant.substring(0, 1).toUpperCase(Locale.ROOT) + variant.substring(1);
   }
 
   private static boolean isFurtherSetup(String system) {
@@ -59,10 +66,10 @@ final class Tables {
     Table table = new Table("Measurement");
     for (String system : result.settings().keySet()) {
       transportOf(result, system)
-          .ifPresent(it -> table.put(List.of("Transport"), titleOf(system), it));
+          .ifPresent(it -> table.put(List.of("Transport"), titleOf(result, system), it));
       for (Row row : rows) {
         row.in(result, system)
-            .ifPresent(it -> table.put(List.of(row.title()), titleOf(system), cell(it)));
+            .ifPresent(it -> table.put(List.of(row.title()), titleOf(result, system), cell(it)));
       }
     }
     return table.toString();
@@ -75,7 +82,7 @@ final class Tables {
       for (Row row : rows) {
         row.in(result, system)
             .flatMap(other -> ratio(result, row, other))
-            .ifPresent(it -> table.put(List.of(row.title()), titleOf(system), it));
+            .ifPresent(it -> table.put(List.of(row.title()), titleOf(result, system), it));
       }
     }
     return table.rows().size() > 1 ? Optional.of(table.toString()) : Optional.empty();

@@ -43,6 +43,16 @@ class ResultsPageTest {
   }
 
   @Test
+  void shouldNameTheOlderBuildAfterItsArchive() {
+    BenchResult bench =
+        BenchResult.of(
+            "bench meter --against-build hotpair-1.2.3 --runs 2", null, Map.of(), List.of());
+    assertEquals("Hotpair 1.2.3", Tables.titleOf(bench, Tables.OLDER));
+    assertEquals("Hotpair 1.2.3", Tables.titleOf(bench, "other build"));
+    assertEquals("Hotpair", Tables.titleOf(bench, Tables.HOTPAIR));
+  }
+
+  @Test
   void shouldMarkARatioUnlessThePairsAgree() {
     List<RunResult> runs = new ArrayList<>();
     for (int pair = 1; pair <= 6; pair++) {
