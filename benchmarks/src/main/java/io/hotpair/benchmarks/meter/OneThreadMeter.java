@@ -140,7 +140,9 @@ public final class OneThreadMeter implements Meter, AnswerListener {
       primaryNs += busyNs(primary);
       standbyNs += busyNs(standby);
       busyNs(subscriber);
-      idle = answered == before ? idle : 0;
+      if (answered != before) {
+        idle = 0;
+      }
     }
     cluster.await("a batch", isApplied);
     recordTimes(clientNs, primaryNs, standbyNs, count);

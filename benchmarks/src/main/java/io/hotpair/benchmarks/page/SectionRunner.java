@@ -68,7 +68,9 @@ record SectionRunner(Path checkout, Profile profile, Inputs inputs, PrintWriter 
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         out.println("  " + line);
         out.flush();
-        last = line.isBlank() ? last : line.strip();
+        if (!line.isBlank()) {
+          last = line.strip();
+        }
       }
     }
     int exitCode = process.onExit().join().exitValue();

@@ -57,7 +57,9 @@ final class TimeLine {
       double[] row = rows.get(i);
       boolean isAnswered = row[ANSWERS] > 0;
       // The row's first operation has waited longest, until the end of the outage.
-      answersResume = isAnswered ? row[SECONDS] + row[GREATEST_US] / US_PER_S : answersResume;
+      if (isAnswered) {
+        answersResume = row[SECONDS] + row[GREATEST_US] / US_PER_S;
+      }
       double silence = (answersResume - row[SECONDS]) * US_PER_S;
       greatest[i] = isAnswered ? row[GREATEST_US] : silence;
     }

@@ -164,7 +164,9 @@ final class Deliveries implements OutputListener {
       send(message, output);
       needsReceipt |= !Fields.isSessionLayer(type);
       isLoggedOut = type == Logout;
-      endsWithTestRequest = isLoggedOut ? endsWithTestRequest : type == TestRequest;
+      if (!isLoggedOut) {
+        endsWithTestRequest = type == TestRequest;
+      }
     }
   }
 
@@ -192,7 +194,9 @@ final class Deliveries implements OutputListener {
 
   /** Replaces the wanted messages up to this one with a gap fill. */
   private void skipTo(long message) {
-    gapFrom = gapFrom == 0 ? wanted() : gapFrom;
+    if (gapFrom == 0) {
+      gapFrom = wanted();
+    }
     advanceTo(message);
   }
 
@@ -204,7 +208,9 @@ final class Deliveries implements OutputListener {
       sent = message;
     } else {
       resendNext = message + 1;
-      resendLast = message == resendLast ? 0 : resendLast;
+      if (message == resendLast) {
+        resendLast = 0;
+      }
     }
   }
 

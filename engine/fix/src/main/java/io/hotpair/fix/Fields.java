@@ -73,7 +73,9 @@ final class Fields {
     char[] garbled = null;
     for (int i = 0; i < text.length(); i++) {
       if (text.charAt(i) > Byte.MAX_VALUE) {
-        garbled = garbled == null ? text.toCharArray() : garbled;
+        if (garbled == null) {
+          garbled = text.toCharArray();
+        }
         garbled[i] = REPLACEMENT;
       }
     }

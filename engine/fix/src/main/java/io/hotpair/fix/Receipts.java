@@ -44,8 +44,12 @@ final class Receipts {
       }
 
       lastReport = number;
-      lastSent = isLoggedOn ? number : lastSent;
-      firstUnconfirmed = firstUnconfirmed == 0 ? number : firstUnconfirmed;
+      if (isLoggedOn) {
+        lastSent = number;
+      }
+      if (firstUnconfirmed == 0) {
+        firstUnconfirmed = number;
+      }
     }
   }
 
@@ -56,7 +60,9 @@ final class Receipts {
    * @param logout the first output after the loss
    */
   void onLoss(long logout) {
-    lastSent = lastSent == lastReport ? lastSent : logout;
+    if (lastSent != lastReport) {
+      lastSent = logout;
+    }
   }
 
   boolean hasUnconfirmed() {

@@ -38,7 +38,9 @@ final class UsedIds {
     if (nowNs >= dayEndNs) {
       orders = new LinkedHashMap<>();
       isComplete = true;
-      latestForgottenMs = latestMs == 0 ? latestForgottenMs : latestMs;
+      if (latestMs != 0) {
+        latestForgottenMs = latestMs;
+      }
       latestMs = 0;
       dayEndNs = days.endNs(nowNs);
     }

@@ -37,8 +37,12 @@ final class Liveness {
    * and its client owes no heartbeats yet.
    */
   void onClusterHeard(long atNs) {
-    servedNs = atNs - servedNs > 0 ? atNs : servedNs;
-    heardNs = atNs - heardNs > 0 ? atNs : heardNs;
+    if (atNs - servedNs > 0) {
+      servedNs = atNs;
+    }
+    if (atNs - heardNs > 0) {
+      heardNs = atNs;
+    }
   }
 
   /**

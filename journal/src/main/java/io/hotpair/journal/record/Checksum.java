@@ -34,7 +34,9 @@ public final class Checksum {
     }
     // java.util.zip accepts off-heap memory only as a ByteBuffer. A ByteBuffer's position is shared
     // state, and a buffer that wraps a raw address has none. A copy works for every buffer.
-    scratch = scratch == null ? new byte[SCRATCH_LENGTH] : scratch;
+    if (scratch == null) {
+      scratch = new byte[SCRATCH_LENGTH];
+    }
     crc.reset();
     for (int done = 0; done < length; done += SCRATCH_LENGTH) {
       int chunk = Math.min(length - done, SCRATCH_LENGTH);

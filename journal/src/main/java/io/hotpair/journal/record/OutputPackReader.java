@@ -29,7 +29,9 @@ public final class OutputPackReader extends PackReader {
     output.previous = sequence;
     sequence += (flags & HAS_GAP) != 0 ? varint() : 1;
     output.position = sequence;
-    output.epoch = (flags & HAS_EPOCH) != 0 ? varint() : output.epoch;
+    if ((flags & HAS_EPOCH) != 0) {
+      output.epoch = varint();
+    }
     output.previousEpoch = (flags & HAS_PREVIOUS_EPOCH) != 0 ? varint() : output.epoch;
     if ((flags & HAS_CAUSE) != 0) {
       output.madeBy += varint();

@@ -94,7 +94,9 @@ public abstract sealed class PackReader permits BatchReader, OutputPackReader {
     readFields();
     remaining--;
     isMalformed |= remaining == 0 && index != length;
-    remaining = isMalformed ? 0 : remaining;
+    if (isMalformed) {
+      remaining = 0;
+    }
     return !isMalformed;
   }
 

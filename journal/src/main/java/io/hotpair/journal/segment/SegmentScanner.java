@@ -111,7 +111,9 @@ public final class SegmentScanner implements AutoCloseable {
     }
     nextSequence++;
     isStarting = false;
-    position = entry.remaining() > 0 ? position : entryEnd;
+    if (entry.remaining() <= 0) {
+      position = entryEnd;
+    }
     return true;
   }
 

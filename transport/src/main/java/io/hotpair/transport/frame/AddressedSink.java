@@ -39,7 +39,9 @@ public final class AddressedSink implements FrameSink {
     for (FrameSink sink : all) {
       if (targetId == ALL || sink == target) {
         SendResult own = sink.offer(prefix, prefixLength, payload, offset, length);
-        result = result == SendResult.SENT ? result : own;
+        if (result != SendResult.SENT) {
+          result = own;
+        }
       }
     }
     return result;

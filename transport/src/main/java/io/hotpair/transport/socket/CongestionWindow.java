@@ -57,7 +57,9 @@ final class CongestionWindow {
       length = Math.max(min, length - length / 4);
       step = 0;
     } else if (isRoundOver) {
-      phase = phase == Phase.STARTING ? phase : Phase.GROWING;
+      if (phase != Phase.STARTING) {
+        phase = Phase.GROWING;
+      }
       step = phase == Phase.STARTING ? length / 2 : Math.min(length / 2, step + datagramLength);
       length = Math.min(max, length + step);
       roundEnd = position + length;

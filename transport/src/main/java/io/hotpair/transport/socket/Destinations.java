@@ -95,12 +95,16 @@ final class Destinations {
 
     private boolean takeProbe(long nowNs) {
       boolean isDue = nowNs - probedNs >= PROBE_NS;
-      probedNs = isDue ? nowNs : probedNs;
+      if (isDue) {
+        probedNs = nowNs;
+      }
       return isDue;
     }
 
     private void suspendBursts(long untilNs) {
-      noBurstsUntilNs = untilNs - noBurstsUntilNs > 0 ? untilNs : noBurstsUntilNs;
+      if (untilNs - noBurstsUntilNs > 0) {
+        noBurstsUntilNs = untilNs;
+      }
     }
 
     private boolean isSilent(long nowNs) {
@@ -201,7 +205,9 @@ final class Destinations {
     } catch (PortUnreachableException e) {
       return false; // about an earlier datagram to a client that has exited
     } catch (IOException e) {
-      to.failingSinceNs = to.isFailing ? to.failingSinceNs : nowNs;
+      if (!to.isFailing) {
+        to.failingSinceNs = nowNs;
+      }
       to.isFailing = true;
       to.retryNs = nowNs + Math.min(MAX_PAUSE_NS, nowNs - to.failingSinceNs);
       warnings.onSendFailed(to.address, e);
@@ -223,7 +229,9 @@ final class Destinations {
         nowNs - to.slowUntilNs < 0 ? 0 : sockets.sendShared(datagram, segmentLength, to.address);
     if (bytes == 0) {
       bytes = sockets.sendSeparately(destinations.indexOf(to), datagram, segmentLength, to.address);
-      to.slowUntilNs = bytes == 0 ? nowNs + SLOW_NS : to.slowUntilNs;
+      if (bytes == 0) {
+        to.slowUntilNs = nowNs + SLOW_NS;
+      }
     }
     return bytes;
   }
@@ -248,7 +256,9 @@ final class Destinations {
     for (int i = 0; i < destinations.size(); i++) {
       for (Destination to = destinations.get(i); to != null; to = to.former) {
         if (to.isOptional && to.address.equals(source)) {
-          to.probedNs = to.hasDeclined ? to.probedNs : nowNs;
+          if (!to.hasDeclined) {
+            to.probedNs = nowNs;
+          }
           to.hasDeclined = isDeclining;
           hasDeclined = isDeclining;
         }

@@ -47,7 +47,9 @@ final class AnswerAddress {
         lost = null;
         return Optional.empty(); // without a lookup of the nodes' names, which may block
       }
-      lost = lost == null ? current : lost;
+      if (lost == null) {
+        lost = current;
+      }
       String next = LocalAddresses.forAnswers(topology, configured);
       InetAddress address = InetAddress.getByName(next);
       return isOwn(address) && !address.equals(current) ? Optional.of(next) : Optional.empty();

@@ -121,7 +121,9 @@ public final class AnswerPublisher implements AnswerSender {
     }
     if (!stream.carries(length)) {
       SendResult result = flush();
-      result = result == SendResult.SENT ? moveToLongerTerms(sessionId, length) : result;
+      if (result == SendResult.SENT) {
+        result = moveToLongerTerms(sessionId, length);
+      }
       if (result != SendResult.SENT) {
         return result;
       }

@@ -62,7 +62,9 @@ final class Inbox {
     Frame frame = first;
     if (frame != null) {
       first = frame.next;
-      last = first == null ? null : last;
+      if (first == null) {
+        last = null;
+      }
       bytes -= frame.capacity();
     }
     return frame;

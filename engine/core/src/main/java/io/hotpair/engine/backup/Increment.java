@@ -97,7 +97,9 @@ final class Increment {
         copyJournal(archive, last + 1, first - 1);
       }
       long from = base != null && isHurried ? base.entry().sequence() + 1 : last + 1;
-      last = base == null ? last : base.entry().sequence();
+      if (base != null) {
+        last = base.entry().sequence();
+      }
       copyJournal(node.journal(), Math.max(from, first), node.applied());
       copyOutputs();
       if (!copySnapshot(base)) {

@@ -119,7 +119,9 @@ final class LinkEnds {
           position = position.after(record);
           isAccepted = filter.test(position);
         }
-        latest = isAccepted ? sequence : latest;
+        if (isAccepted) {
+          latest = sequence;
+        }
       }
     }
     return new Replayed(position, latest);

@@ -52,7 +52,9 @@ record RestorePoint(
     }
     long from = 0;
     for (Snapshot snapshot : manifest.snapshots()) {
-      from = snapshot.timestampNs() <= timeNs ? snapshot.sequence() : from;
+      if (snapshot.timestampNs() <= timeNs) {
+        from = snapshot.sequence();
+      }
     }
     for (Segment segment : manifest.journal()) {
       if (segment.firstNs() <= timeNs) {

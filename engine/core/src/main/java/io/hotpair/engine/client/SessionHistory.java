@@ -63,7 +63,9 @@ final class SessionHistory {
 
   void onNameOpened(NamedSession session, long createdWith) {
     firstGeneration = createdWith;
-    first = first == null ? session : first;
+    if (first == null) {
+      first = session;
+    }
     latest = session;
     onSettled(session.firstRedelivered() - 1);
   }

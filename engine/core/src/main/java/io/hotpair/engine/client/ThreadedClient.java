@@ -345,7 +345,9 @@ final class ThreadedClient implements AsyncClient {
 
   private void publish(long nowNs) {
     String problem = session.problem(nowNs);
-    problem = problem == null ? completer.problem() : problem;
+    if (problem == null) {
+      problem = completer.problem();
+    }
     if (problem != null && !problem.equals(published.problem) && session.state() != State.CLOSED) {
       errors.onError(new IllegalStateException(problem));
     }

@@ -79,12 +79,12 @@ final class FeedSocket implements AutoCloseable {
       channel.send(datagram, config.destination());
       problem = null;
     } catch (IOException e) {
-      problem =
-          problem == null
-              ? "FEED_SEND_FAILED: The feed cannot be sent ("
-                  + e.getMessage()
-                  + "). Check hotpair.feed.destination and hotpair.feed.interface."
-              : problem;
+      if (problem == null) {
+        problem =
+            "FEED_SEND_FAILED: The feed cannot be sent ("
+                + e.getMessage()
+                + "). Check hotpair.feed.destination and hotpair.feed.interface.";
+      }
     }
   }
 

@@ -79,7 +79,9 @@ final class Source implements AutoCloseable {
     }
     boolean wasConnected = own.isConnected();
     int work = wasConnected ? own.poll() : own.poll(1);
-    firstLossEpoch = wasConnected ? firstLossEpoch : own.lossEpoch();
+    if (!wasConnected) {
+      firstLossEpoch = own.lossEpoch();
+    }
     // Without an epoch, the nodes cannot tell that a position is from an abandoned node.
     if (own.isStopped() || (own.epoch() == 0 && own.lossEpoch() > firstLossEpoch)) {
       close();
@@ -92,7 +94,9 @@ final class Source implements AutoCloseable {
 
   private void check(StreamFollower own, long nowNs) {
     String standstill = own.standstill();
-    problem = standstill != null || own.isConnected() ? standstill : problem;
+    if (standstill != null || own.isConnected()) {
+      problem = standstill;
+    }
     if (standstill != null && nowNs - startedNs >= STANDSTILL_NS) {
       FollowerContext start = new FollowerContext();
       boolean hasPosition = own.epoch() != 0;

@@ -213,7 +213,9 @@ public final class SettingsOptions {
    * @param named the name of the component to use instead of {@code --component}, or null
    */
   public Settings watchdogSettings(String named) {
-    component = named == null ? component : named;
+    if (named != null) {
+      component = named;
+    }
     if (systemFile == null && component != null) {
       throw new CommandException(
           "a component belongs to a system. Give the system file with --system");

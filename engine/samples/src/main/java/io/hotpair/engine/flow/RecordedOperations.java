@@ -112,7 +112,9 @@ final class RecordedOperations implements OperationSource {
                   + " integer");
         }
         input.skipNBytes(length);
-        longest = isQuery ? longest : Math.max(longest, length);
+        if (!isQuery) {
+          longest = Math.max(longest, length);
+        }
         offset += Integer.BYTES + length;
       }
     } catch (IllegalArgumentException e) {

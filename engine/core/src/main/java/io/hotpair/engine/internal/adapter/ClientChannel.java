@@ -30,7 +30,9 @@ final class ClientChannel implements AnswerChannel {
     }
     SendResult result =
         TimelineFrame.send(publisher, recipientId, history.timeline(), history.lastShared());
-    announced = result == SendResult.SENT ? history : announced;
+    if (result == SendResult.SENT) {
+      announced = history;
+    }
     return result;
   }
 

@@ -113,7 +113,9 @@ public final class NodeMonitor {
     counters.progress(
         journal.lastSequence(), protocol.committed(), applied, protocol.watchdogSilentNs(nowNs));
     // Others only seem silent during this node's own pause, which has a notice of its own.
-    resumedNs = nowNs - lastDutyNs >= PAUSE_NS ? nowNs : resumedNs;
+    if (nowNs - lastDutyNs >= PAUSE_NS) {
+      resumedNs = nowNs;
+    }
     lastDutyNs = nowNs;
     // A refused node has already reported the reason.
     if (!registration.isRefused() && nowNs - resumedNs >= PAUSE_NS) {

@@ -130,7 +130,9 @@ public final class LivenessServer implements AutoCloseable {
   private void evictOne() {
     int leaving = 0;
     for (int i = connections.size() - 1; i >= 0; i--) {
-      leaving = connections.get(i).isKnown ? leaving : i;
+      if (!connections.get(i).isKnown) {
+        leaving = i;
+      }
     }
     connections.remove(leaving).close();
   }

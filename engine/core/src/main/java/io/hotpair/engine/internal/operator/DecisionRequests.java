@@ -115,7 +115,9 @@ public final class DecisionRequests extends OperatorRequests {
           boolean isShown =
               isUnnamed && request[0] == REPEAT && shown != null && shown.version() == request[2];
           Plan plan = watchdog.plan(isShown ? shown.nodes() : request[1]).get();
-          shown = isUnnamed ? plan : shown;
+          if (isUnnamed) {
+            shown = plan;
+          }
           return plan.nodes() + " " + plan.version() + " " + plan.text();
         },
         log);

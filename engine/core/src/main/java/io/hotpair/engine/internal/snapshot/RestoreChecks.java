@@ -57,7 +57,9 @@ public record RestoreChecks(Supplier<ReplicatedService> services, int sessionWin
     for (SnapshotStore.Entry entry : new SnapshotStore(directory).list()) {
       if (entry.sequence() + 1 >= journal.firstSequence() && entry.isIn(journal.epochs())) {
         SnapshotFile file = SnapshotFile.verifyOrSkip(entry.path(), (path, why) -> {});
-        oldest = file == null ? oldest : file;
+        if (file != null) {
+          oldest = file;
+        }
       }
     }
     return oldest;

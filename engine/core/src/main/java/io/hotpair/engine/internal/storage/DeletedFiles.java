@@ -68,7 +68,9 @@ public final class DeletedFiles implements Agent {
       isFailing = false;
       Path lost = null;
       for (SegmentedJournal each : files.logs()) {
-        lost = lost == null ? each.lostSegment() : lost;
+        if (lost == null) {
+          lost = each.lostSegment();
+        }
       }
       if (lost == null) {
         log.notices().clear(FAILURE_NOTICE);

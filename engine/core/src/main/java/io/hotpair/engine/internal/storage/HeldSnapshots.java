@@ -45,7 +45,9 @@ final class HeldSnapshots implements AutoCloseable {
   /** Writes deleted files again, and returns whether there were any. */
   boolean rewriteDeleted() throws IOException {
     closeReplaced();
-    volume = volume == null ? Volume.of(store.directory()) : volume;
+    if (volume == null) {
+      volume = Volume.of(store.directory());
+    }
     boolean isAnyDeleted = HeldFile.isDeleted(directory);
     if (isAnyDeleted) {
       volume.createDirectories(store.directory());

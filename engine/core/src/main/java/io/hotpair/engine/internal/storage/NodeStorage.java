@@ -132,9 +132,15 @@ public final class NodeStorage implements AutoCloseable {
    */
   public @Nullable RuntimeException corruption() {
     RuntimeException found = journal.corruption();
-    found = found != null || outputLog == null ? found : outputLog.corruption();
-    found = found != null ? found : snapshots.corruption();
-    found = found != null ? found : missingOutputs;
+    if (found == null && outputLog != null) {
+      found = outputLog.corruption();
+    }
+    if (found == null) {
+      found = snapshots.corruption();
+    }
+    if (found == null) {
+      found = missingOutputs;
+    }
     if ((found == null) != (reported == null)) {
       reported = found;
       health.onCorruption(found);

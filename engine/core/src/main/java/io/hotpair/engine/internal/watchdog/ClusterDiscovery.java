@@ -34,7 +34,9 @@ final class ClusterDiscovery {
     if (cluster.get() != ClusterId.UNKNOWN) {
       return cluster.get() == clusterId;
     }
-    firstHeardNs = heard.isEmpty() ? nowNs : firstHeardNs;
+    if (heard.isEmpty()) {
+      firstHeardNs = nowNs;
+    }
     if (heard.size() < MAX_NAMED && heard.add(ClusterId.text(clusterId)) && heard.size() > 1) {
       notices.raise(
           NoticeCode.CLUSTER_AMBIGUOUS,

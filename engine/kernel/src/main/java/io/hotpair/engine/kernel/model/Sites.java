@@ -54,7 +54,9 @@ public record Sites(List<Site> all) {
    */
   public Site active(View view, SiteState state) {
     Site site = of(state.originId());
-    site = site == null ? of(view.primaryId()) : site;
+    if (site == null) {
+      site = of(view.primaryId());
+    }
     return site == null ? all.get(0) : site;
   }
 

@@ -72,7 +72,9 @@ public final class JoinProgress {
   public Sample sample() {
     Phase phase = phase();
     committedBefore = protocol.committed();
-    snapshot = snapshots.partialSequence() == 0 ? snapshot : snapshots.partialSequence();
+    if (snapshots.partialSequence() != 0) {
+      snapshot = snapshots.partialSequence();
+    }
     long lag = protocol.alignment().heldByPrimary() - applyStage.applied();
     CopiedOutputs copied = snapshots.copiedOutputs();
     long position =

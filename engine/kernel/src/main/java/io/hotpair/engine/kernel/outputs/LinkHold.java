@@ -96,7 +96,9 @@ public final class LinkHold {
       // Histories that share an epoch are equal up to it. A lost history's numbers release nothing.
       release(next.number(), next.epoch());
     }
-    progressNs = heldFrom == heldBefore ? progressNs : nowNs;
+    if (heldFrom != heldBefore) {
+      progressNs = nowNs;
+    }
   }
 
   private boolean hasSampleOf(long epoch) {

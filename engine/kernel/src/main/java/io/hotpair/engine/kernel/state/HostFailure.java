@@ -12,7 +12,9 @@ public final class HostFailure {
   private @Nullable Throwable first;
 
   public void record(Throwable failure) {
-    first = first == null ? failure : first;
+    if (first == null) {
+      first = failure;
+    }
   }
 
   boolean hasOccurred() {

@@ -154,7 +154,9 @@ public final class OutputStreams implements Outputs {
         .payload(bytes, 0, length);
     row[EPOCH] = epoch;
     row[POSITION] = position;
-    row[MARK] = (row[NUMBER] & markMask) == 0 ? position : row[MARK];
+    if ((row[NUMBER] & markMask) == 0) {
+      row[MARK] = position;
+    }
     store(streamId, row);
     assert row[NUMBER] <= position : "a stream has no more outputs than the log";
     digest.add(record);

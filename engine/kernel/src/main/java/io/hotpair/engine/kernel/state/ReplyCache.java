@@ -148,7 +148,9 @@ public final class ReplyCache {
         : "a cached answer can be sent";
     if (newestPage == NONE || (clientSequence ^ newest) >= PAGE_SLOTS) {
       int index = indexOf(clientSequence);
-      pages[index] = pages[index] == NONE ? newPage() : pages[index];
+      if (pages[index] == NONE) {
+        pages[index] = newPage();
+      }
       newestPage = pages[index];
     }
     UnsafeBuffer chunk = pool.chunk(newestPage);

@@ -80,7 +80,9 @@ public final class ServiceInput implements Operation {
     int capacity =
         Math.max(MIN_CAPACITY, BitUtil.findNextPositivePowerOfTwo(OFFSET + nextLength + MIN_SLACK));
     if (capacity != copy.capacity()) {
-      memory = capacity > memory.capacity() ? allocator.apply(capacity) : memory;
+      if (capacity > memory.capacity()) {
+        memory = allocator.apply(capacity);
+      }
       copy.wrap(memory, 0, capacity);
     }
     length = nextLength;

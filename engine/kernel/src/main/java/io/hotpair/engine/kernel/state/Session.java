@@ -67,7 +67,9 @@ public final class Session {
   /** Changes the window, and keeps the cached answers and checksums that still fit. */
   void window(int value) {
     window = value;
-    replies = cachesReplies() ? replies.withWindow(value) : replies;
+    if (cachesReplies()) {
+      replies = replies.withWindow(value);
+    }
     checksums = checksums == null ? null : checksums.withWindow(value);
   }
 

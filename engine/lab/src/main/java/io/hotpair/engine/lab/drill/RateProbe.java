@@ -60,7 +60,9 @@ final class RateProbe {
   void onStep(double p50Us, double p90Us) {
     boolean isQueued = p50Us > QUEUED_P50_US && nextRate() > 1;
     boolean isPrompt = p50Us <= PROMPT_P50_US && p90Us <= PROMPT_P90_US;
-    promptRate = isPrompt ? nextRate() : promptRate;
+    if (isPrompt) {
+      promptRate = nextRate();
+    }
     if (phase == Phase.COLD || phase == Phase.STARTING) {
       if (isQueued) {
         halvings += phase == Phase.STARTING ? 1 : 0;

@@ -42,11 +42,15 @@ final class ResumingSubscriber implements OutputListener {
 
   @Override
   public void onOutput(Output output) {
-    outcome = outcome == null ? continuesWith(output.number()) : outcome;
+    if (outcome == null) {
+      outcome = continuesWith(output.number());
+    }
   }
 
   @Override
   public void onStopped(String reason) {
-    outcome = outcome == null ? "is stopped: " + reason : outcome;
+    if (outcome == null) {
+      outcome = "is stopped: " + reason;
+    }
   }
 }

@@ -24,7 +24,9 @@ final class Succession {
 
   void onDeath(String node) {
     dead.push(node);
-    returned = node.equals(returned) ? null : returned;
+    if (node.equals(returned)) {
+      returned = null;
+    }
     isReturning |= dead.size() == nodeCount;
   }
 

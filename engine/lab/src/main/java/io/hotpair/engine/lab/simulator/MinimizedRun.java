@@ -69,7 +69,9 @@ public record MinimizedRun(Set<Fault> kinds, SimRunResult result, boolean isCutS
 
     private boolean isEnough(RunLimits part) {
       boolean isBroken = isBroken(part);
-      limits = isBroken ? part : limits;
+      if (isBroken) {
+        limits = part;
+      }
       return isBroken;
     }
 

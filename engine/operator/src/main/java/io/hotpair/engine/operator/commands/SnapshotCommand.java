@@ -56,8 +56,12 @@ public final class SnapshotCommand extends Subcommand {
     SnapshotStore.Entry snapshot = take(store, startNs);
     if (snapshot.sequence() < needed) {
       // The node may have been starting, or working on an earlier request.
-      needed = needed == UNKNOWN ? acknowledged(directory) : needed;
-      snapshot = needed == UNKNOWN ? snapshot : take(store, startNs);
+      if (needed == UNKNOWN) {
+        needed = acknowledged(directory);
+      }
+      if (needed != UNKNOWN) {
+        snapshot = take(store, startNs);
+      }
     }
     requireCoverage(snapshot, needed);
     if (earlier.contains(snapshot)) {

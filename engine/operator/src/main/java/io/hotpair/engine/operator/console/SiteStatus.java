@@ -31,7 +31,9 @@ public record SiteStatus(
     }
     // The names are not in the counters, and this command's settings may lack them.
     List<String> names = SiteSettings.of(shown.settings()).all().stream().map(Site::name).toList();
-    names = names.isEmpty() ? List.of("first", "second") : names;
+    if (names.isEmpty()) {
+      names = List.of("first", "second");
+    }
     int active = (int) own.value(CounterName.ACTIVE_SITE);
     return Optional.of(
         new SiteStatus(

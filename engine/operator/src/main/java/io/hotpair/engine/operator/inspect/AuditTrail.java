@@ -112,7 +112,9 @@ final class AuditTrail {
   }
 
   void warn(Verdict consequence, String warning) {
-    verdict = consequence.compareTo(verdict) > 0 ? consequence : verdict;
+    if (consequence.compareTo(verdict) > 0) {
+      verdict = consequence;
+    }
     warnings.add(warning);
     print(new AuditRow("WARNING").with(Column.NOTE, warning));
   }

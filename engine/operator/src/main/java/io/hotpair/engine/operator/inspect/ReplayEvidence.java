@@ -113,7 +113,9 @@ final class ReplayEvidence implements AutoCloseable {
     }
     if (nextDigest != null && nextDigest.getKey() == sequence) {
       boolean isEqual = nextDigest.getValue() == replay.state().digest();
-      digestMatched = isEqual ? sequence : digestMatched;
+      if (isEqual) {
+        digestMatched = sequence;
+      }
       // After a mismatch, a later match may come from another build that has replayed the journal.
       nextDigest = isEqual ? digests.higherEntry(sequence) : null;
     }
@@ -149,7 +151,9 @@ final class ReplayEvidence implements AutoCloseable {
   }
 
   private void differ(String from) {
-    difference = difference == null ? from : difference;
+    if (difference == null) {
+      difference = from;
+    }
   }
 
   /** Returns the first thing from which the replay has differed, or null. */

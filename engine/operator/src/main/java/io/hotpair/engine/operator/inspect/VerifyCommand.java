@@ -110,7 +110,9 @@ final class VerifyCommand extends Tool.OfNode {
       try {
         intact.add(SnapshotFile.verify(entry.path(), Pacer.none()));
       } catch (SnapshotException e) {
-        snapshotDamage = snapshotDamage == null ? e : snapshotDamage;
+        if (snapshotDamage == null) {
+          snapshotDamage = e;
+        }
       } catch (UncheckedIOException e) {
         if (Files.exists(entry.path())) {
           throw e;

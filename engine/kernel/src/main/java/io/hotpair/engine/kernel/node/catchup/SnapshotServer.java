@@ -144,7 +144,9 @@ final class SnapshotServer {
       from--;
     }
     // A request that follows the current range extends it, even if a request between them was lost.
-    transfer.next = isRunning && from >= transfer.end ? transfer.next : from;
+    if (!isRunning || from < transfer.end) {
+      transfer.next = from;
+    }
     transfer.end =
         Math.min(snapshot.length(), from + Math.max(0, request.endOffset() - request.offset()));
   }

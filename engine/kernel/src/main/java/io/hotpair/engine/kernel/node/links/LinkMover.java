@@ -137,7 +137,9 @@ final class LinkMover {
       state = State.COMMITTING;
       sequence = 0;
     } else if (state == State.COMMITTING) {
-      sequence = sequence == 0 ? journal.lastSequence() : sequence;
+      if (sequence == 0) {
+        sequence = journal.lastSequence();
+      }
       if (protocol.committed() >= sequence) {
         state = State.IDLE;
         result.onDone(plan);

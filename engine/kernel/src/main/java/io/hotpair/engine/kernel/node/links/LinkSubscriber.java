@@ -134,7 +134,9 @@ public final class LinkSubscriber {
 
   private void onFound(long clusterId) {
     foundId = clusterId;
-    preferredId = preferredId == 0 ? clusterId : preferredId;
+    if (preferredId == 0) {
+      preferredId = clusterId;
+    }
     heardNs = timeNs;
     wire.bind(clusterId);
   }

@@ -78,7 +78,9 @@ final class CatchUpRequests {
 
   /** Notes a duplicate. It shows that the last repeat was needless, so the timeout is too short. */
   void onDuplicate() {
-    backoff = hasRepeated ? Math.min(MAX_BACKOFF, 2 * backoff) : backoff;
+    if (hasRepeated) {
+      backoff = Math.min(MAX_BACKOFF, 2 * backoff);
+    }
     hasRepeated = false;
   }
 

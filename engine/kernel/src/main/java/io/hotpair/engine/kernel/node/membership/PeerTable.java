@@ -228,7 +228,9 @@ public final class PeerTable {
   public void onApplied(int nodeId, long incarnation, long sequence, long committed) {
     if (incarnation == incarnations[nodeId] && sequence >= applied[nodeId]) {
       isApplying[nodeId] = sequence > applied[nodeId] || sequence >= committed;
-      advancedAtNs[nodeId] = sequence > applied[nodeId] ? heardAtNs[nodeId] : advancedAtNs[nodeId];
+      if (sequence > applied[nodeId]) {
+        advancedAtNs[nodeId] = heardAtNs[nodeId];
+      }
       applied[nodeId] = sequence;
       unapplied[nodeId] = committed - sequence;
     }

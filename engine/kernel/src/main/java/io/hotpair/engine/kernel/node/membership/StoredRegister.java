@@ -85,7 +85,9 @@ public final class StoredRegister {
   public void onView(StoredView received) {
     boolean isNewer = received.view().version() > kept.view().version();
     if (isNewer || received.view().version() == kept.view().version()) {
-      newcomer = isNewer ? null : newcomer;
+      if (isNewer) {
+        newcomer = null;
+      }
       StoredView next = withNewcomer(received);
       if (!next.equals(kept)) {
         boolean isNewTimeline = !next.timeline().is(kept.timeline());

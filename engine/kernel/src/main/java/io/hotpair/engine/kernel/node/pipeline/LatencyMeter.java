@@ -30,7 +30,9 @@ final class LatencyMeter {
   /** Records the latency of an operation that was sequenced at the given time. */
   void onAnswered(long sequencedNs) {
     if (sharedRole.sequencingEpoch() != 0) {
-      nowNs = nowNs == 0 ? clock.nanoTime() : nowNs;
+      if (nowNs == 0) {
+        nowNs = clock.nanoTime();
+      }
       times.accept(Math.max(0, nowNs - sequencedNs));
     }
   }

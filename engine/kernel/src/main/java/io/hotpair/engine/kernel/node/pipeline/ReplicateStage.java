@@ -93,7 +93,9 @@ final class ReplicateStage {
         assert protocol.isSequencing() : "only the primary replicates";
         assert slot.sequence() > 0 : "only a sequenced record is sent";
         BatchWriter batch = batchFrom(slot, journaled);
-        count = batch.isEmpty() ? count : batch.count();
+        if (!batch.isEmpty()) {
+          count = batch.count();
+        }
         if (batch.isEmpty() ? send(slot) : output.record(batch.seal(), 0, batch.length())) {
           ring.report(observer, StageObserver.Stage.SENT, position, position + count);
           isStalled = false;

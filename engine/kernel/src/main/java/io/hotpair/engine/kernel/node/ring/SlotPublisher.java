@@ -88,7 +88,9 @@ public final class SlotPublisher {
         RecordKind.OPERATION, offers.sessionId(), offers.clientSequence(), offers.length());
     int at = slot.offset();
     for (int i = 0; i < count; i++, offers.next()) {
-      at = i == 0 ? at : RunLayout.putHeader(slot.buffer(), at, offers.length());
+      if (i != 0) {
+        at = RunLayout.putHeader(slot.buffer(), at, offers.length());
+      }
       slot.buffer().putBytes(at, offers.buffer(), offers.offset(), offers.length());
       at += offers.length();
     }

@@ -122,7 +122,9 @@ public final class ClientRelay {
       sweep();
     }
     if (waitingEnd != 0 && isPrimaryAliveAfter(cursorSinceNs + delay.value() / 2)) {
-      overdueEnd = isSecondHalf ? waitingEnd : overdueEnd;
+      if (isSecondHalf) {
+        overdueEnd = waitingEnd;
+      }
       isSecondHalf = true;
       cursorSinceNs = nowNs;
     }

@@ -161,7 +161,9 @@ final class DelayedAnswers {
       wasFirst = isFirst;
       // A new first node may start with a later record, which must not stand for the earlier ones.
       for (StreamReport report : reports.values()) {
-        report.first = report.first == First.OTHER_NODE ? First.THIS_NODE : report.first;
+        if (report.first == First.OTHER_NODE) {
+          report.first = First.THIS_NODE;
+        }
       }
     }
     while (!waiting.isEmpty() && (isFirst || waiting.peek().isTimeUp(nowNs))) {

@@ -162,7 +162,9 @@ final class SessionEgress extends SendQueue.Sender {
   /** Like {@link #onAnswered}, for all sessions at this address, up to a record. */
   void onStreamAnswered(long sequence, boolean isOwn) {
     report.first = isOwn ? First.THIS_NODE : First.OTHER_NODE;
-    report.sequence = isOwn ? report.sequence : sequence;
+    if (!isOwn) {
+      report.sequence = sequence;
+    }
   }
 
   Session session() {
@@ -179,7 +181,9 @@ final class SessionEgress extends SendQueue.Sender {
    */
   boolean delay(long clientSequence, long sequence) {
     delayedSequence = sequence;
-    firstUnsent = firstUnsent == 0 ? clientSequence : firstUnsent;
+    if (firstUnsent == 0) {
+      firstUnsent = clientSequence;
+    }
     boolean isBeginning = !isWaiting;
     isWaiting = true;
     return isBeginning;
@@ -240,7 +244,9 @@ final class SessionEgress extends SendQueue.Sender {
 
   void sendAnswer(long clientSequence, long sequence, DirectBuffer buffer, int length) {
     if (isOpenedDue || firstUnsent != 0) {
-      firstUnsent = firstUnsent == 0 ? clientSequence : firstUnsent;
+      if (firstUnsent == 0) {
+        firstUnsent = clientSequence;
+      }
       lastDue = clientSequence;
     } else {
       Result result =

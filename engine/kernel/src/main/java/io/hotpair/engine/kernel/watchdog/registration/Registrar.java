@@ -176,7 +176,9 @@ public final class Registrar {
     ClusterMetadata metadata = register.metadata();
     StorageIdentity served = metadata.storage(member);
     StorageIdentity next = served.withInode(reported.inode());
-    next = isNeeded && reported.bootId().isEmpty() ? next.withLostWrites() : next;
+    if (isNeeded && reported.bootId().isEmpty()) {
+      next = next.withLostWrites();
+    }
     if (!served.isAccepted() && !next.equals(served)) {
       ProcessRegistration updated = new ProcessRegistration(member, next);
       register.keep(
@@ -284,7 +286,9 @@ public final class Registrar {
   /** Returns why a process cannot register now, or null if it can register. */
   private String objection(RegistrationRequest request, View view, long nowNs) {
     String objection = mismatch(request, view, nowNs);
-    objection = objection != null ? objection : unknownToMembers(request.nodeId(), view);
+    if (objection == null) {
+      objection = unknownToMembers(request.nodeId(), view);
+    }
     return objection != null ? objection : wrongDirectory(request, view, nowNs);
   }
 

@@ -47,7 +47,9 @@ public final class SiteWatch {
     node.lastEpoch = lastEpoch;
     node.lastSequence = lastSequence;
     node.time = time;
-    node.roundTripNs = roundTripNs > 0 && roundTripNs < freshNs ? roundTripNs : node.roundTripNs;
+    if (roundTripNs > 0 && roundTripNs < freshNs) {
+      node.roundTripNs = roundTripNs;
+    }
   }
 
   /** Call this in every tick, and for each new view. */
@@ -90,10 +92,9 @@ public final class SiteWatch {
     Lag least = null;
     for (NodeWatch node : nodes.all()) {
       Lag lag = byId[node.nodeId()].appended;
-      least =
-          site.has(node.nodeId()) && (least == null || lag.records() < least.records())
-              ? lag
-              : least;
+      if (site.has(node.nodeId()) && (least == null || lag.records() < least.records())) {
+        least = lag;
+      }
     }
     boolean isServing =
         primary != null

@@ -86,7 +86,9 @@ public final class Suspicion {
    * lasts, it must still become blocked, so that an operator can promote a node.
    */
   private boolean provesHearing(NodeWatch node, long nowNs) {
-    activeHeardAtNs = node.isInactive() ? activeHeardAtNs : nowNs;
+    if (!node.isInactive()) {
+      activeHeardAtNs = nowNs;
+    }
     return !node.isInactive() || nowNs - activeHeardAtNs > timings.startPatienceNs();
   }
 

@@ -233,7 +233,9 @@ public final class TakeoverQuorum {
   public long clusterId() {
     long clusterId = register.clusterId();
     for (Answer answer : promises.all()) {
-      clusterId = clusterId == 0 ? answer.request().clusterId() : clusterId;
+      if (clusterId == 0) {
+        clusterId = answer.request().clusterId();
+      }
     }
     return clusterId;
   }

@@ -99,7 +99,9 @@ public final class ColdStart {
     }
     Member best = needed.get(0);
     for (Member member : needed) {
-      best = isBetter(nodeOf(member), nodeOf(best)) ? member : best;
+      if (isBetter(nodeOf(member), nodeOf(best))) {
+        best = member;
+      }
     }
     NodeWatch chosen = nodeOf(best);
     // It may have died while all nodes were silent, when the failure detector suspects none.
@@ -110,7 +112,9 @@ public final class ColdStart {
     if (loss == null && view.members().contains(best)) {
       loss = restartCheck.findOldCopy(best, nodes);
     }
-    loss = loss != null ? loss : restartCheck.findLossAgainstInactive(chosen, nodes);
+    if (loss == null) {
+      loss = restartCheck.findLossAgainstInactive(chosen, nodes);
+    }
     if (loss != null) {
       return new Verdict.Block(Blocker.of(loss));
     }

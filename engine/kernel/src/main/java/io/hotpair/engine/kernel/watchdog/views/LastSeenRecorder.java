@@ -47,7 +47,9 @@ public final class LastSeenRecorder {
     StorageIdentity storage = register.metadata().storage(member);
     LastSeen before = register.lastSeen(member.nodeId());
     long timelineId = report.timeline().id();
-    before = before.timelineId() == timelineId ? before : LastSeen.NOTHING;
+    if (before.timelineId() != timelineId) {
+      before = LastSeen.NOTHING;
+    }
     LastSeen now =
         new LastSeen(
             storage == null ? "" : storage.bootId(),

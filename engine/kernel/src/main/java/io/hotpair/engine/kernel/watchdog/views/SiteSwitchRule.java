@@ -106,10 +106,9 @@ public final class SiteSwitchRule {
       if ((site.has(member.nodeId()) || !hasPrimary) && !isInStep(node, view, nowNs)) {
         return null;
       }
-      best =
-          site.has(member.nodeId()) && (best == null || failover.isBetter(node, best))
-              ? node
-              : best;
+      if (site.has(member.nodeId()) && (best == null || failover.isBetter(node, best))) {
+        best = node;
+      }
     }
     if (best != null && !hasPrimary) {
       assert state.isUnderWay() : "only a switch moves the primary to another site";

@@ -82,7 +82,9 @@ public class OutputProof implements OutputSink {
   }
 
   private void note(long number, String stream) {
-    first = first == null ? number + " of " + stream : first;
+    if (first == null) {
+      first = number + " of " + stream;
+    }
   }
 
   /** Checks that no subscriber received more outputs than the reference run published. */

@@ -172,7 +172,9 @@ public final class ReferenceRun implements AnswerOutput {
 
   private void mismatch(String what) {
     mismatched++;
-    firstMismatch = firstMismatch == null ? what : firstMismatch;
+    if (firstMismatch == null) {
+      firstMismatch = what;
+    }
   }
 
   /** Reports each acknowledged operation that is missing from the journal. */

@@ -82,7 +82,9 @@ public final class RunQueueSampler implements AutoCloseable {
       wasMeasured = isNow && !isSpellOver;
       beforeNs = nowNs;
       LockSupport.parkNanos(isSpellOver ? REST_NS : LOOK_NS);
-      spellNs = isSpellOver ? System.nanoTime() : spellNs;
+      if (isSpellOver) {
+        spellNs = System.nanoTime();
+      }
     }
     CloseHelper.quietCloseAll(accounts);
   }

@@ -582,7 +582,9 @@ public final class Checks {
     }
     long longest = 0;
     for (SimNode node : sim.processes()) {
-      longest = node.isObserver() ? longest : Math.max(longest, node.disk().last());
+      if (!node.isObserver()) {
+        longest = Math.max(longest, node.disk().last());
+      }
     }
     if (longest < sim.history().lastAnswered()) {
       throw new Violation(

@@ -191,7 +191,9 @@ final class ProofChecks {
   }
 
   void onOpened(Path file) {
-    lastOpened = node.isOnSnapshotThread() ? file : lastOpened;
+    if (node.isOnSnapshotThread()) {
+      lastOpened = file;
+    }
   }
 
   void onRenamed(Path from, Path to) {

@@ -315,7 +315,9 @@ public final class SimRun {
 
   /** Ends the run after this step, even if production code catches the violation. */
   void fail(Violation violation) {
-    caught = caught == null ? violation : caught;
+    if (caught == null) {
+      caught = violation;
+    }
   }
 
   void throwIfFailed() {
@@ -512,7 +514,9 @@ public final class SimRun {
   public SimWatchdog watchdog() {
     SimWatchdog deciding = watchdogs.get(0);
     for (SimWatchdog watchdog : watchdogs) {
-      deciding = watchdog.isAfter(deciding) ? watchdog : deciding;
+      if (watchdog.isAfter(deciding)) {
+        deciding = watchdog;
+      }
     }
     return deciding;
   }

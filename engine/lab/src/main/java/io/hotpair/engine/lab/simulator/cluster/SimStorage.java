@@ -165,7 +165,9 @@ final class SimStorage implements StoragePort {
   public SegmentedJournal openOutputLog(Path directory) {
     node.points().requireAlive();
     SimDisk log = disk.log(directory);
-    copies = log == disk.outputs() ? copies : log;
+    if (log != disk.outputs()) {
+      copies = log;
+    }
     return new SimJournal(
         log, node.points(), sim.parameters().storage().outputs().segmentBytes(), new OfLog(log));
   }

@@ -44,7 +44,9 @@ final class SimTime {
     try {
       takeSteps(endNs);
     } catch (RuntimeException | AssertionError e) {
-      failure = failure == null ? e : failure;
+      if (failure == null) {
+        failure = e;
+      }
     }
     horizonNs = outerNs;
   }

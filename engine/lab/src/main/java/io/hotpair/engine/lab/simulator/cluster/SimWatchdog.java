@@ -548,7 +548,9 @@ public final class SimWatchdog {
    * the lost register until its replacement has reached the same view version.
    */
   public SimRegister register() {
-    newest = isAfter(newest, register) ? newest : register;
+    if (!isAfter(newest, register)) {
+      newest = register;
+    }
     return newest;
   }
 

@@ -120,7 +120,9 @@ final class Workload implements SessionListener {
     }
     abandonedNames += isReleasing ? 1 : 0; // the outcome of the release is unknown
     isReleasing = false;
-    previous = isNewProcess ? null : previous;
+    if (isNewProcess) {
+      previous = null;
+    }
     return (previous == null ? SessionName.of(name + "." + abandonedNames) : previous.resume())
         .withAnswersAfter(answered);
   }
@@ -155,7 +157,9 @@ final class Workload implements SessionListener {
   /** Submits what is due. With {@code isStopped}, only repeats earlier requests. */
   void submit(ClientSession session, boolean isStopped) {
     long nowNs = sim.nowNs();
-    asked = session.requests().queriesInFlight() == 0 ? null : asked;
+    if (session.requests().queriesInFlight() == 0) {
+      asked = null;
+    }
     if (isNamed && !isStopped && isIdle() && random.happens(RELEASE)) {
       release(session);
       return;

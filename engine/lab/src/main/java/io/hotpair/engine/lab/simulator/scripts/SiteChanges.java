@@ -163,7 +163,9 @@ public final class SiteChanges {
         Site target = sites.other(lost);
         sim.require(() -> sim.watchdog().switchTo(target));
         sim.runFor(random.about(MEAN_PAUSE_NS));
-        lost = random.happens(0.5) ? lost : target;
+        if (!random.happens(0.5)) {
+          lost = target;
+        }
       }
       forEachLink((from, to) -> sim.network().cut(from, to, true));
       sim.runFor(random.about(MEAN_PAUSE_NS));

@@ -104,7 +104,9 @@ public final class SimDisk {
     skips = SkipTable.NONE;
     torn = null;
     besides.forEach(name -> files.setAside(SimFiles.ROOT.resolve(name)));
-    outputs = besides.contains(NodeFiles.OUTPUTS) ? null : outputs;
+    if (besides.contains(NodeFiles.OUTPUTS)) {
+      outputs = null;
+    }
   }
 
   /**
@@ -369,7 +371,9 @@ public final class SimDisk {
       records.remove(records.size() - 1);
     }
     forced = Math.min(forced, last());
-    corruptAt = corruptAt > last ? 0 : corruptAt;
+    if (corruptAt > last) {
+      corruptAt = 0;
+    }
   }
 
   /** The records removed by a truncation that is not fsynced. A power failure may restore them. */

@@ -50,7 +50,9 @@ final class SimFile {
   void losePower(SimRandom random) {
     int kept = forced + random.below(length - forced + 1);
     Arrays.fill(bytes, kept, length, (byte) 0);
-    length = random.happens(0.5) ? kept : length;
+    if (random.happens(0.5)) {
+      length = kept;
+    }
     forced = length;
   }
 

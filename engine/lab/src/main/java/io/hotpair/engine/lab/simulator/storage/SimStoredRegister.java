@@ -24,7 +24,9 @@ public final class SimStoredRegister {
   public void force(CrashPoints points) {
     Entry covered = entry;
     points.awaitFsync();
-    forced = covered == entry ? covered : forced;
+    if (covered == entry) {
+      forced = covered;
+    }
   }
 
   public boolean isForced() {
