@@ -1,6 +1,7 @@
 package io.hotpair.benchmarks.page;
 
 import io.hotpair.benchmarks.result.BenchResult;
+import io.hotpair.benchmarks.result.Spread;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,10 +9,8 @@ import java.util.stream.Stream;
 
 /** Words the main results in five sentences. A sentence is left out if it lacks a figure. */
 record Conclusions(Map<Section, SectionResult> results) {
-  private static final String ONE_USER = Tables.HOTPAIR + " one user";
-
   List<String> sentences() {
-    return Stream.of(latency(), rate(), failover(), fsync(), worst())
+    return Stream.of(latency(), rate(), failover(), losses(), worst())
         .flatMap(Optional::stream)
         .toList();
   }
@@ -27,11 +26,13 @@ record Conclusions(Map<Section, SectionResult> results) {
 
   private Optional<String> rate() {
     return sentence(
-        "Saturated, it answers %s against %s orders/s from one session, and %s against %s from 16 sessions.",
+        "Saturated, it answers %s against %s orders/s from one session%s, and %s against %s from 16 sessions%s.",
         own(Section.SATURATION, SectionLayout.SATURATED_RATE),
         peer(Section.SATURATION, SectionLayout.SATURATED_RATE),
+        Optional.of(doubt(Section.SATURATION, SectionLayout.SATURATED_RATE)),
         own(Section.SATURATION, SectionLayout.RATE_OF_16),
-        peer(Section.SATURATION, SectionLayout.RATE_OF_16));
+        peer(Section.SATURATION, SectionLayout.RATE_OF_16),
+        Optional.of(doubt(Section.SATURATION, SectionLayout.RATE_OF_16)));
   }
 
   private Optional<String> failover() {
@@ -43,28 +44,53 @@ record Conclusions(Map<Section, SectionResult> results) {
         peer(Section.STOPPED, SectionLayout.GAP));
   }
 
-  private Optional<String> fsync() {
+  /** Returns the sentence with Hotpair's worst comparisons, which the README repeats. */
+  Optional<String> losses() {
     return sentence(
-        "With an fsync before each answer, the median is %s against %s µs.",
-        own(Section.FORCED, SectionLayout.P50), peer(Section.FORCED, SectionLayout.P50));
+        "Its saturated rate falls as low as %s orders/s against Aeron Cluster's %s, its launch takes %s against %s ms, and it stores %s against %s bytes per order.",
+        ownValues(Section.SATURATION, SectionLayout.SATURATED_RATE).map(Conclusions::least),
+        peerValues(Section.SATURATION, SectionLayout.SATURATED_RATE).map(Conclusions::least),
+        own(Section.COLD, SectionLayout.LAUNCH),
+        peer(Section.COLD, SectionLayout.LAUNCH),
+        own(Section.HEADLINE, SectionLayout.DISK),
+        peer(Section.HEADLINE, SectionLayout.DISK));
   }
 
-  /** Returns the sentence with Hotpair's worst figures, which the README repeats. */
+  /** Returns the sentence with Hotpair's worst latencies, which the README repeats. */
   Optional<String> worst() {
     return sentence(
-        "A thousand traders have a median of %s µs against one trader's %s µs, and a burst's p99 is %s µs against a steady %s µs.",
-        own(Section.TRADERS, SectionLayout.P50),
-        bench(Section.TRADERS).flatMap(it -> SectionLayout.P50.medianIn(it, ONE_USER)),
+        "Its p99 is %s µs with a thousand traders, %s µs in a burst, and %s µs after a cold start.",
+        own(Section.TRADERS, SectionLayout.P99),
         own(Section.BURST, SectionLayout.FIRST_P99.at(ResultsPage.BURST)),
-        own(Section.BURST, SectionLayout.STEADY_P99.at(ResultsPage.BURST)));
+        own(Section.COLD, SectionLayout.P99));
   }
 
   Optional<String> own(Section section, Row row) {
-    return bench(section).flatMap(it -> row.medianIn(it, Tables.HOTPAIR));
+    return ownValues(section, row).map(it -> Tables.rounded(it.median()));
   }
 
   Optional<String> peer(Section section, Row row) {
-    return bestPeer(section).flatMap(setup -> row.medianIn(results.get(section).bench(), setup));
+    return peerValues(section, row).map(it -> Tables.rounded(it.median()));
+  }
+
+  /** Returns a remark if chance could explain the difference from the peer, and otherwise "". */
+  String doubt(Section section, Row row) {
+    return peerValues(section, row)
+        .flatMap(peer -> Tables.pairsWith(results.get(section).bench(), row, peer))
+        .map(Tables::doubt)
+        .orElse("");
+  }
+
+  private static String least(Spread values) {
+    return Tables.rounded(values.least());
+  }
+
+  private Optional<Spread> ownValues(Section section, Row row) {
+    return bench(section).flatMap(it -> row.in(it, Tables.HOTPAIR));
+  }
+
+  private Optional<Spread> peerValues(Section section, Row row) {
+    return bestPeer(section).flatMap(setup -> row.in(results.get(section).bench(), setup));
   }
 
   /** A section's first row selects Aeron Cluster's setup, so that no two setups are mixed. */

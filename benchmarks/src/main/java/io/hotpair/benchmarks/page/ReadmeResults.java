@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Renders the README's summary of the results page. */
 final class ReadmeResults {
@@ -76,7 +77,8 @@ final class ReadmeResults {
         SectionResult result = results.get(line.section());
         text.append(
             row(
-                line.title().replace("RATE", rateOf(result)).replace("TIMEOUT", timeoutOf(result)),
+                line.title().replace("RATE", rateOf(result)).replace("TIMEOUT", timeoutOf(result))
+                    + figures.doubt(line.section(), line.row()),
                 figures.own(line.section(), line.row()).map(it -> it + " " + line.unit()),
                 figures.peer(line.section(), line.row()).map(it -> it + " " + line.unit())));
       }
@@ -88,7 +90,11 @@ final class ReadmeResults {
       text.append("On one thread, with no waiting for a core, an order takes ")
           .append(udp.get() + " µs over UDP, and " + ipc.get() + " µs over IPC.\n\n");
     }
-    figures.worst().ifPresent(it -> text.append("**Where Hotpair loses.** " + it + "\n\n"));
+    List<String> worst =
+        Stream.concat(figures.losses().stream(), figures.worst().stream()).toList();
+    if (!worst.isEmpty()) {
+      text.append("**Where Hotpair loses.** " + String.join("\n", worst) + "\n\n");
+    }
     return text.toString();
   }
 

@@ -53,11 +53,6 @@ record Row(String title, String figure, String label, double divisor, boolean ha
         .map(Spread::system);
   }
 
-  /** Returns a system's median as the tables print it. */
-  Optional<String> medianIn(BenchResult result, String system) {
-    return in(result, system).map(it -> Tables.rounded(it.median()));
-  }
-
   /** Returns a system's values in this row's unit, if they were measured. */
   Optional<Spread> in(BenchResult result, String system) {
     return result.spreads().stream()

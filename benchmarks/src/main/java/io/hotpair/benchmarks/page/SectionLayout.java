@@ -17,10 +17,12 @@ record SectionLayout(String title, String method, List<Row> rows) {
   static final Row RATE_OF_16 =
       Row.of("Answers per second, 16 sessions", "answers/s").at("16 sessions");
   static final Row FIRST_P99 = Row.of("First second, p99, µs", "first second p99 µs");
-  static final Row STEADY_P99 = Row.of("Steady state, p99, µs", "steady p99 µs");
+  private static final Row STEADY_P99 = Row.of("Steady state, p99, µs", "steady p99 µs");
   static final Row REPLAY_RATE = Row.of("Operations per second", "replayed/s");
   static final Row GAP = Row.millis("Gap between answers, ms", "gap µs");
 
+  static final Row LAUNCH =
+      Row.of("From launch to the first answer, ms", "launch to first answer ms");
   static final Row P90 = Row.of("Latency p90, µs", "p90 µs");
   static final Row DISK = Row.of("Disk bytes per operation", "disk bytes/op");
 
@@ -213,12 +215,7 @@ record SectionLayout(String title, String method, List<Row> rows) {
         """
         The headline workload starts as soon as the new cluster accepts a session. Only the client has been warmed up.
         """,
-        List.of(
-            Row.of("From launch to the first answer, ms", "launch to first answer ms"),
-            P50,
-            P90,
-            P99,
-            UNANSWERED));
+        List.of(LAUNCH, P50, P90, P99, UNANSWERED));
   }
 
   private static SectionLayout burst() {

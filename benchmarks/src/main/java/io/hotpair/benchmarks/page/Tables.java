@@ -88,22 +88,40 @@ final class Tables {
     return table.rows().size() > 1 ? Optional.of(table.toString()) : Optional.empty();
   }
 
-  private static Optional<String> ratio(BenchResult result, Row row, Spread other) {
+  /** Returns Hotpair's comparison with another system's values, if it has enough pairs. */
+  static Optional<Ratio> pairsWith(BenchResult result, Row row, Spread other) {
     return result.ratios().stream()
         .filter(it -> row.hasRatio() && it.system().equals(HOTPAIR))
         .filter(it -> it.other().equals(other.system()) && it.label().equals(other.label()))
         .filter(it -> it.figure().equals(other.figure()))
         .filter(Ratio::hasEnoughPairs)
-        .findFirst()
-        .flatMap(pairs -> row.in(result, HOTPAIR).map(own -> verdict(row, own, other, pairs)));
+        .findFirst();
+  }
+
+  private static Optional<String> ratio(BenchResult result, Row row, Spread other) {
+    return pairsWith(result, row, other)
+        .flatMap(
+            pairs ->
+                row.in(result, HOTPAIR)
+                    .map(
+                        own ->
+                            quotient(own, other)
+                                + RunRatios.text(result, pairs)
+                                + wins(row, pairs)));
   }
 
   /** Divides the medians as they are printed, so that a reader gets the same ratio. */
-  private static String verdict(Row row, Spread own, Spread other, Ratio pairs) {
-    return Ratio.text(round(own.median()) / round(other.median()))
-        + ("; won " + (row.isHigherBetter() ? pairs.higher() : pairs.lower()))
-        + (" of " + pairs.pairs())
-        + (pairs.pairsAgree() ? "" : " (not significant)");
+  private static String quotient(Spread own, Spread other) {
+    return Ratio.text(round(own.median()) / round(other.median()));
+  }
+
+  private static String wins(Row row, Ratio pairs) {
+    int won = row.isHigherBetter() ? pairs.higher() : pairs.lower();
+    return "; won " + won + " of " + pairs.pairs() + doubt(pairs);
+  }
+
+  static String doubt(Ratio pairs) {
+    return pairs.pairsAgree() ? "" : " (not significant)";
   }
 
   /** Returns a column of Hotpair's results for each label, with the given heading. */

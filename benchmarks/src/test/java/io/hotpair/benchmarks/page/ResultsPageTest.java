@@ -82,6 +82,44 @@ class ResultsPageTest {
   }
 
   @Test
+  void shouldShowARunThatContradictsTheRatio() {
+    double[] own = {200, 200, 200, 800, 800, 100};
+    double[] peer = {800, 800, 800, 400, 400, 800};
+    List<RunResult> runs = new ArrayList<>();
+    for (int pair = 0; pair < own.length; pair++) {
+      runs.add(run(Tables.HOTPAIR, pair, own[pair]));
+      runs.add(run(PEER, pair, peer[pair]));
+    }
+    Map<Section, SectionResult> results = Map.of(Section.HEADLINE, section("--runs 2", "", runs));
+    assertContains(page(results), "| 4.00 times lower (runs: 4.00, 0.500); won 4 of 6 (not");
+    assertContains(ReadmeResults.update(README, results), "p50 (not significant) | 200 µs | 800");
+  }
+
+  @Test
+  void shouldTellTheReadmeOfTheSlowestSliceTheLaunchAndTheDisk() {
+    Map<Section, SectionResult> results =
+        Map.of(
+            Section.SATURATION, pairs("1 session", "answers/s", 900, 500, 100, 400, 800, 600),
+            Section.COLD, pairs("", "launch to first answer ms", 30, 20),
+            Section.HEADLINE, pairs("", "disk bytes/op", 412, 337));
+    assertContains(
+        ReadmeResults.update(README, results),
+        "loses.** Its saturated rate falls as low as 100 orders/s against Aeron Cluster's 400, its"
+            + " launch takes 30 against 20 ms, and it stores 412 against 337 bytes per order.");
+  }
+
+  /** The values are Hotpair's and the peer's in turn. */
+  private static SectionResult pairs(String label, String figure, double... values) {
+    List<RunResult> runs = new ArrayList<>();
+    for (int i = 0; i < values.length; i++) {
+      Map<String, Double> figures = Map.of("p50 µs", 1.0, figure, values[i]);
+      String system = i % 2 == 0 ? Tables.HOTPAIR : PEER;
+      runs.add(new RunResult(system, label, i / 2, figures, List.of(), List.of()));
+    }
+    return section("", "", runs);
+  }
+
+  @Test
   void shouldConcludeFromOneSetupOfThePeer() {
     List<RunResult> runs =
         List.of(
@@ -194,10 +232,13 @@ class ResultsPageTest {
   }
 
   private static SectionResult headline(String failure, List<RunResult> runs) {
+    return section("./hotpair bench compare --rate 10000", failure, runs);
+  }
+
+  private static SectionResult section(String command, String failure, List<RunResult> runs) {
     Map<String, Map<String, String>> systems = new LinkedHashMap<>();
     List.of(Tables.HOTPAIR, PEER, OTHER_SETUP, Tables.OLDER)
         .forEach(it -> systems.put(it, Map.of()));
-    String command = "./hotpair bench compare --rate 10000";
     BenchResult bench = BenchResult.of(command, null, systems, runs);
     return new SectionResult(ORIGIN, "2026-01-02", Profile.SHORT, command, failure, bench, null);
   }
