@@ -32,6 +32,7 @@ final class TransferWindow {
   private long to;
   private long position = NONE;
   private long activeNs;
+  private long backedOffNs;
   private boolean hasArrived;
   private boolean hasAdvanced;
 
@@ -61,9 +62,7 @@ final class TransferWindow {
       onArrival(received, nowNs);
     }
     if (nowNs - activeNs >= timeoutNs) {
-      // Only a running transfer backs off. The primary counts the requests that it cannot serve,
-      // and may delete the snapshot that it has opened if the next request is late.
-      timeoutNs = hasAdvanced ? Math.min(MAX_BACKOFF_NS, 2 * timeoutNs) : usualTimeoutNs();
+      onTimeout(nowNs);
       return restart(nowNs);
     }
     long inFlight = to - position;
@@ -78,6 +77,20 @@ final class TransferWindow {
       timedAtPosition = position;
     }
     return true;
+  }
+
+  /**
+   * Only a running transfer backs off, because the primary counts the requests that it cannot
+   * serve. The backoff outlasts a long round trip, which can be timed only once the timeout exceeds
+   * it. It then ends, because the primary may delete an opened snapshot before a late request.
+   */
+  private void onTimeout(long nowNs) {
+    if (hasAdvanced) {
+      timeoutNs = Math.min(MAX_BACKOFF_NS, 2 * timeoutNs);
+      backedOffNs = nowNs;
+    } else if (nowNs - backedOffNs >= MAX_BACKOFF_NS) {
+      timeoutNs = usualTimeoutNs();
+    }
   }
 
   private void onArrival(long received, long nowNs) {

@@ -22,6 +22,7 @@ class TransferWindowTest {
 
   private final TransferWindow window = new TransferWindow(256, MOST);
   private final Queue<Request> requests = new ArrayDeque<>();
+  private Runnable onData = window::onData;
   private long received;
   private long next;
   private long end;
@@ -33,6 +34,15 @@ class TransferWindowTest {
     run(roundTripMs, 0);
     assertTrue(received > 0.9 * RATE * RUN_MS, received + " received");
     assertTrue(wasted < received / 100, wasted + " wasted");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {150, 250})
+  void shouldTimeARoundTripOfManyFirstTimeouts(int roundTripMs) {
+    onData = () -> {}; // as for outputs, whose duplicates the window does not see
+    run(roundTripMs, 0);
+    assertTrue(received > 0.5 * MOST * RUN_MS / roundTripMs, received + " received");
+    assertTrue(wasted < received / 10, wasted + " wasted of " + received);
   }
 
   @Test
@@ -53,8 +63,9 @@ class TransferWindowTest {
     window.isDue(0, 0);
     window.isDue(1, MS);
     List<Integer> requestsMs =
-        IntStream.rangeClosed(2, 110).filter(ms -> window.isDue(1, ms * MS)).boxed().toList();
-    assertEquals(List.of(21, 61, 81, 101), requestsMs);
+        IntStream.rangeClosed(2, 1_070).filter(ms -> window.isDue(1, ms * MS)).boxed().toList();
+    assertEquals(List.of(21, 61, 101), requestsMs.subList(0, 3));
+    assertEquals(List.of(981, 1_021, 1_041, 1_061), requestsMs.subList(24, requestsMs.size()));
   }
 
   private void run(int roundTripMs, int outageMs) {
@@ -75,7 +86,7 @@ class TransferWindowTest {
   private void send(boolean isLost) {
     for (int i = 0; i < RATE && next < end; i++, next++) {
       if (!isLost) {
-        window.onData();
+        onData.run();
         if (next == received) {
           received++;
         } else {
