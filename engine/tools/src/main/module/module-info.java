@@ -3,9 +3,9 @@
  * application's module path only if a descriptor requires them.
  */
 open module io.hotpair.tools {
+  requires transitive io.hotpair.core;
   requires transitive io.hotpair.lab;
   requires transitive io.hotpair.operator;
-  requires io.hotpair.core;
   requires info.picocli;
 
   exports io.hotpair.engine.cli;

@@ -3,6 +3,7 @@ package io.hotpair.dist;
 import static io.hotpair.testing.Program.JAVA;
 import static io.hotpair.testing.TestFiles.HOME;
 import static io.hotpair.testing.TextAssertions.assertContains;
+import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -109,6 +110,35 @@ class ArchiveIT {
             .filter(file -> file.toString().endsWith(".java"))
             .toList();
     Program.of(javac, "-proc:none", "-p", lib, "-d", directory.resolve(name), sources).expect(0);
+  }
+
+  @Test
+  void shouldPinAThreadWithAffinityLeftOffTheModulePath() throws IOException {
+    Path lib = archive.resolve("lib");
+    Path affinity = only(lib, "affinity-*.jar");
+    String modules =
+        TestFiles.list(lib)
+            .filter(jar -> !jar.equals(affinity))
+            .map(Path::toString)
+            .collect(joining(":"));
+    Path source =
+        Files.writeString(
+            directory.resolve("Pin.java"),
+            """
+            import net.openhft.affinity.Affinity;
+            class Pin {
+              public static void main(String[] arguments) {
+                io.hotpair.engine.internal.host.PinnedAgent.pin(Affinity.getCpu());
+                System.out.println("cores: " + Affinity.getAffinity().cardinality());
+              }
+            }
+            """);
+
+    String output =
+        Program.of(JAVA, "-p", modules, "--add-modules=ALL-MODULE-PATH", "-cp", affinity, source)
+            .expect(0);
+
+    assertContains(output, "cores: 1");
   }
 
   @Test
