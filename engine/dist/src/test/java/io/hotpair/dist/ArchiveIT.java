@@ -4,6 +4,8 @@ import static io.hotpair.testing.Program.JAVA;
 import static io.hotpair.testing.TestFiles.HOME;
 import static io.hotpair.testing.TextAssertions.assertContains;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.partitioningBy;
 import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -25,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -44,6 +47,8 @@ class ArchiveIT {
   /** Limits the JVM to the modules of a typical JRE, which has no compiler. */
   private static final String RUNTIME_ONLY =
       "--limit-modules=java.se,jdk.unsupported,jdk.management,jdk.net,jdk.zipfs";
+
+  private static final Path JAVAC = JAVA.resolveSibling("javac");
 
   @TempDir private static Path directory;
 
@@ -104,23 +109,29 @@ class ArchiveIT {
         module.packages(),
         module.exports().stream().map(ModuleDescriptor.Exports::source).collect(toSet()));
 
-    Path javac = Path.of(System.getProperty("java.home"), "bin", "javac");
     List<Path> sources =
         TestFiles.walk(HOME.resolve("engine/" + name + "/src/main"))
             .filter(file -> file.toString().endsWith(".java"))
             .toList();
-    Program.of(javac, "-proc:none", "-p", lib, "-d", directory.resolve(name), sources).expect(0);
+    Program.of(JAVAC, "-proc:none", "-p", lib, "-d", directory.resolve(name), sources).expect(0);
   }
 
   @Test
-  void shouldPinAThreadWithAffinityLeftOffTheModulePath() throws IOException {
+  void shouldLetTheCoreModuleUseANodesLibrariesOnTheClassPath() throws IOException {
     Path lib = archive.resolve("lib");
-    Path affinity = only(lib, "affinity-*.jar");
-    String modules =
+    Map<Boolean, String> byIsModule =
         TestFiles.list(lib)
-            .filter(jar -> !jar.equals(affinity))
-            .map(Path::toString)
-            .collect(joining(":"));
+            .collect(
+                partitioningBy(
+                    jar ->
+                        jar.getFileName()
+                            .toString()
+                            .matches("(hotpair-(core|kernel|journal|transport)|aeron|agrona)-.*"),
+                    mapping(Path::toString, joining(":"))));
+    Path options =
+        Files.writeString(
+            directory.resolve("module-options"),
+            Program.of(JAVA, "-jar", only(lib, "hotpair-core-*.jar"), "--module-path").expect(0));
     Path source =
         Files.writeString(
             directory.resolve("Pin.java"),
@@ -128,14 +139,17 @@ class ArchiveIT {
             import net.openhft.affinity.Affinity;
             class Pin {
               public static void main(String[] arguments) {
+                io.hotpair.engine.JvmOptions.requireAll();
                 io.hotpair.engine.internal.host.PinnedAgent.pin(Affinity.getCpu());
                 System.out.println("cores: " + Affinity.getAffinity().cardinality());
               }
             }
             """);
+    Program.of(JAVAC, "-proc:none", "-cp", lib + "/*", source).expect(0);
 
+    String classPath = byIsModule.get(false) + ":" + directory;
     String output =
-        Program.of(JAVA, "-p", modules, "--add-modules=ALL-MODULE-PATH", "-cp", affinity, source)
+        Program.of(JAVA, "@" + options, "-p", byIsModule.get(true), "-cp", classPath, "Pin")
             .expect(0);
 
     assertContains(output, "cores: 1");

@@ -10,11 +10,6 @@ import org.agrona.concurrent.Agent;
 public record PinnedAgent(Agent agent, int core) implements AgentWrapper {
   public static final int ANY_CORE = -1;
 
-  static {
-    // Affinity's jar names no module, so a build tool may leave it on the class path.
-    PinnedAgent.class.getModule().addReads(PinnedAgent.class.getClassLoader().getUnnamedModule());
-  }
-
   /**
    * Pins the calling thread, and any threads that it starts later, to a core. Does nothing if
    * {@code core} is negative.
