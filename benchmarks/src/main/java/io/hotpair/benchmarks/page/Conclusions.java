@@ -59,10 +59,11 @@ record Conclusions(Map<Section, SectionResult> results) {
   /** Returns the sentence with Hotpair's worst latencies, which the README repeats. */
   Optional<String> worst() {
     return sentence(
-        "Its p99 is %s µs with a thousand traders, %s µs in a burst, and %s µs after a cold start.",
-        own(Section.TRADERS, SectionLayout.P99),
-        own(Section.BURST, SectionLayout.FIRST_P99.at(ResultsPage.BURST)),
-        own(Section.COLD, SectionLayout.P99));
+        "Its p99 reaches %s µs with a thousand traders, %s µs in a burst, and %s µs after a cold start.",
+        ownValues(Section.TRADERS, SectionLayout.P99).map(Conclusions::most),
+        ownValues(Section.BURST, SectionLayout.FIRST_P99.at(ResultsPage.BURST))
+            .map(Conclusions::most),
+        ownValues(Section.COLD, SectionLayout.P99).map(Conclusions::most));
   }
 
   Optional<String> own(Section section, Row row) {
@@ -83,6 +84,10 @@ record Conclusions(Map<Section, SectionResult> results) {
 
   private static String least(Spread values) {
     return Tables.rounded(values.least());
+  }
+
+  private static String most(Spread values) {
+    return Tables.rounded(values.most());
   }
 
   private Optional<Spread> ownValues(Section section, Row row) {

@@ -108,6 +108,18 @@ class ResultsPageTest {
             + " launch takes 30 against 20 ms, and it stores 412 against 337 bytes per order.");
   }
 
+  @Test
+  void shouldTellTheReadmeOfTheWorstRunsP99() {
+    Map<Section, SectionResult> results =
+        Map.of(
+            Section.TRADERS, pairs("", "p99 µs", 10, 99, 30, 99),
+            Section.BURST, pairs(ResultsPage.BURST, "first second p99 µs", 40, 99, 20, 99),
+            Section.COLD, pairs("", "p99 µs", 50, 99, 70, 99));
+    assertContains(
+        ReadmeResults.update(README, results),
+        "reaches 30 µs with a thousand traders, 40 µs in a burst, and 70 µs after a cold start.");
+  }
+
   /** The values are Hotpair's and the peer's in turn. */
   private static SectionResult pairs(String label, String figure, double... values) {
     List<RunResult> runs = new ArrayList<>();
