@@ -14,6 +14,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.io.File;
 import java.io.IOException;
+import java.io.PipedInputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -92,6 +93,11 @@ class ArchitectureTest {
                               IOException.class,
                               UncheckedIOException.class,
                               NoSuchFileException.class))));
+
+  /** Several readers of such a stream wake each other without end, and can starve its writer. */
+  @ArchTest
+  static final ArchRule pipesShouldBeThoseOfTheOperatingSystem =
+      noClasses().should().dependOnClassesThat().belongToAnyOf(PipedInputStream.class);
 
   /** The simulator would not see a file that is accessed in another way. */
   @ArchTest

@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.process.FreePorts;
 import java.io.IOException;
-import java.io.PipedInputStream;
-import java.io.PipedOutputStream;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,14 +35,17 @@ final class TrainingRun {
     List<Thread> servers;
     int exitCode;
     // The servers stop at the end of their standard input.
-    try (PipedOutputStream input = new PipedOutputStream()) {
-      System.setIn(new PipedInputStream(input));
+    Pipe input = Pipe.open();
+    System.setIn(Channels.newInputStream(input.source()));
+    try {
       servers =
           List.of(
               start("watchdog", "watchdog", "--create"),
               start("node-0", "node", set(Setting.NODE_ID, 0)),
               start("node-1", "node", set(Setting.NODE_ID, 1)));
       exitCode = execute(List.of("load", "--count=500", "--rate=2000"));
+    } finally {
+      input.sink().close();
     }
     for (Thread server : servers) {
       server.join();
