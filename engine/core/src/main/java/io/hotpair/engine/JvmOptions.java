@@ -34,14 +34,6 @@ public final class JvmOptions {
   /** The modules that load native code. */
   private static final String NATIVE = "com.sun.jna,org.jnrproject.jffi";
 
-  static {
-    // A build tool may leave a node's libraries on the class path. Every launch begins here.
-    Module own = JvmOptions.class.getModule();
-    if (own.isNamed()) {
-      own.addReads(ClassLoader.getSystemClassLoader().getUnnamedModule());
-    }
-  }
-
   private JvmOptions() {}
 
   /**

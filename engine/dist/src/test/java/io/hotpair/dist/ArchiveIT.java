@@ -116,8 +116,10 @@ class ArchiveIT {
     Program.of(JAVAC, "-proc:none", "-p", lib, "-d", directory.resolve(name), sources).expect(0);
   }
 
-  @Test
-  void shouldLetTheCoreModuleUseANodesLibrariesOnTheClassPath() throws IOException {
+  /** A node checks the JVM first, and {@code doctor} does not. */
+  @ParameterizedTest
+  @ValueSource(strings = {"io.hotpair.engine.JvmOptions.requireAll();", ""})
+  void shouldLetTheCoreModuleUseANodesLibrariesOnTheClassPath(String check) throws IOException {
     Path lib = archive.resolve("lib");
     Map<Boolean, String> byIsModule =
         TestFiles.list(lib)
@@ -139,12 +141,13 @@ class ArchiveIT {
             import net.openhft.affinity.Affinity;
             class Pin {
               public static void main(String[] arguments) {
-                io.hotpair.engine.JvmOptions.requireAll();
+                %s
                 io.hotpair.engine.internal.host.PinnedAgent.pin(Affinity.getCpu());
                 System.out.println("cores: " + Affinity.getAffinity().cardinality());
               }
             }
-            """);
+            """
+                .formatted(check));
     Program.of(JAVAC, "-proc:none", "-cp", lib + "/*", source).expect(0);
 
     String classPath = byIsModule.get(false) + ":" + directory;

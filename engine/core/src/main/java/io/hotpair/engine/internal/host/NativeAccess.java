@@ -15,6 +15,7 @@ public final class NativeAccess {
    * @throws UnavailableException if the library cannot be loaded
    */
   public static void require() {
+    NodeLibraries.readClassPath();
     try {
       Native.getLastError();
     } catch (LinkageError e) {

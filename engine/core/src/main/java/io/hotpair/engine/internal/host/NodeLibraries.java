@@ -67,10 +67,19 @@ public final class NodeLibraries {
 
   /** Throws if Chronicle is excluded, as the manual suggests for a client. Initializes nothing. */
   public static void requireChronicle() {
+    readClassPath();
     if (NodeLibraries.class.getClassLoader().getResource("net/openhft/chronicle/core/OS.class")
         == null) {
       throw new TransportException(
           "a node needs Chronicle Queue, which only a client may exclude. Remove the exclusion of net.openhft from your build");
+    }
+  }
+
+  /** Lets this module use a node's libraries if a build tool has left them on the class path. */
+  static void readClassPath() {
+    Module own = NodeLibraries.class.getModule();
+    if (own.isNamed()) {
+      own.addReads(ClassLoader.getSystemClassLoader().getUnnamedModule());
     }
   }
 
