@@ -17,7 +17,7 @@ record Conclusions(Map<Section, SectionResult> results) {
 
   private Optional<String> latency() {
     return sentence(
-        "A warm cluster answers an order in a median of %s µs against Aeron Cluster's %s µs, and its p99 is %s against %s µs.",
+        "Once warm, Hotpair answers an order in a median of %s µs against Aeron Cluster's %s µs, and its p99 is %s against %s µs.",
         own(Section.HEADLINE, SectionLayout.P50),
         peer(Section.HEADLINE, SectionLayout.P50),
         own(Section.HEADLINE, SectionLayout.P99),

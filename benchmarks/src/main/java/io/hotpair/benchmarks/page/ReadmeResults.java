@@ -88,7 +88,7 @@ final class ReadmeResults {
     Optional<String> ipc = figures.own(Section.METER, SectionLayout.PATH_OVER_IPC);
     if (udp.isPresent() && ipc.isPresent()) {
       text.append("On one thread, with no waiting for a core, an order takes ")
-          .append(udp.get() + " µs over UDP, and " + ipc.get() + " µs over IPC.\n\n");
+          .append(udp.get() + " µs over UDP multicast, and " + ipc.get() + " µs over IPC.\n\n");
     }
     List<String> worst =
         Stream.concat(figures.losses().stream(), figures.worst().stream()).toList();

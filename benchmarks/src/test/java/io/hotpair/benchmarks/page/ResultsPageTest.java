@@ -169,7 +169,8 @@ class ResultsPageTest {
         Map.of(Section.METER, new SectionResult(ORIGIN, "", Profile.SHORT, "", "", bench, null));
     assertContains(
         page(results), "| One order over IPC, µs | 12 |\n| One order over UDP, µs | 45 |");
-    assertContains(ReadmeResults.update(README, results), "45 µs over UDP, and 12 µs over IPC.");
+    assertContains(
+        ReadmeResults.update(README, results), "45 µs over UDP multicast, and 12 µs over IPC.");
   }
 
   @Test
