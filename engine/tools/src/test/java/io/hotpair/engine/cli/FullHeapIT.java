@@ -66,7 +66,9 @@ class FullHeapIT {
       int percent = operation.buffer().getByte(operation.offset());
       if (percent == ALL) {
         fill();
-      } else if (percent == RELEASE) {
+        return 0; // the loop below would refill the heap that the failure handler has freed
+      }
+      if (percent == RELEASE) {
         KEPT.set(null);
         System.gc();
       }
