@@ -325,6 +325,7 @@ class DebuggingIT {
     Process jdb = setBreakpoint(output);
     type(replay, "");
     awaitText(output, "Breakpoint hit");
+    awaitText(output, "main[1]"); // jdb reports the hit before it selects the thread
     type(jdb, "print this.sum.getLong(0)");
     awaitText(output, "= 100");
     type(jdb, "exit");
