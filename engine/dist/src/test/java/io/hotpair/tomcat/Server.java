@@ -23,6 +23,9 @@ public final class Server {
     tomcat.setBaseDir("tomcat");
     tomcat.setPort(0);
     tomcat.getConnector().setProperty("address", "127.0.0.1");
+    // Tomcat's housekeeping thread borrows each application's class loader for a moment. An
+    // undeployment in that moment reports the thread as the application's leak.
+    tomcat.getEngine().setBackgroundProcessorDelay(-1);
     tomcat.start();
     ownThreads = Thread.getAllStackTraces().keySet();
   }
