@@ -67,9 +67,15 @@ public final class Application implements ReplicatedService {
 
   private static void serve() throws InterruptedException {
     watchdog();
-    node(0);
-    node(1);
+    awaitRedundancy(node(0), node(1));
+    System.out.println("redundant");
     Thread.currentThread().join(); // until it is killed
+  }
+
+  private static void awaitRedundancy(Replica one, Replica other) throws InterruptedException {
+    while (!one.status().isRedundant() || !other.status().isRedundant()) {
+      Thread.sleep(10);
+    }
   }
 
   private static void sendOnce() {
@@ -81,9 +87,7 @@ public final class Application implements ReplicatedService {
   private static void failOver() throws InterruptedException {
     Watchdog watchdog = watchdog();
     Replica[] nodes = {node(0), node(1)};
-    while (!nodes[0].status().isRedundant() || !nodes[1].status().isRedundant()) {
-      Thread.sleep(10);
-    }
+    awaitRedundancy(nodes[0], nodes[1]);
     int primary = nodes[0].status().view().primaryId();
     try (AsyncClient client = AsyncClient.connect(Settings.defaults())) {
       send(client);

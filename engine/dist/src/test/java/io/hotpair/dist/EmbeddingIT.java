@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.example.embedding.AeronApplication;
 import com.example.embedding.Application;
 import io.hotpair.engine.process.FreePorts;
+import io.hotpair.testing.Await;
 import io.hotpair.testing.Processes;
 import io.hotpair.testing.Program;
 import io.hotpair.testing.TestFiles;
@@ -167,6 +168,11 @@ class EmbeddingIT {
         libraries(name -> !name.matches(OF_CHRONICLE)) + ":" + TARGET.resolve("test-classes");
     try (Processes cluster = new Processes(directory)) {
       cluster.start("cluster", with("disruptor-3.4.4", "cluster"));
+      // A client that has to wait for the cluster prints a notice.
+      Await.PROCESSES.until(
+          () -> "redundancy in: " + cluster.output("cluster"),
+          cluster::assertAlive,
+          () -> cluster.output("cluster").lines().anyMatch("redundant"::equals));
       assertEquals(
           "counted 100\n", java(JAVA, OPTIONS, "-cp", classPath, MAIN, "sender").expect(0));
     }
