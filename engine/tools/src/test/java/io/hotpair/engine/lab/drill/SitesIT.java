@@ -176,9 +176,7 @@ class SitesIT {
                   LinkState.CUT);
           submit();
           prometheus.awaitAnswer(behind, "west", true);
-          // A scrape that times out hides the series from a plain query, while the alert fires on.
-          assertContains(
-              prometheus.ask("last_over_time(hotpair_site_lag_records[1m]) > 0"), "west");
+          assertContains(prometheus.ask("hotpair_site_lag_records > 0"), "west");
           assertContains(prometheus.ask(silent), "\"result\":[]");
           SiteDrill.connectSites(testbed.lab());
           prometheus.awaitAnswer(behind, "\"result\":[]", true);
