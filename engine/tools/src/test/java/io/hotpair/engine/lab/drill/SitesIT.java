@@ -176,7 +176,9 @@ class SitesIT {
                   LinkState.CUT);
           submit();
           prometheus.awaitAnswer(behind, "west", true);
-          assertContains(prometheus.ask("hotpair_site_lag_records > 0"), "west");
+          assertTrue(
+              prometheus.ask("hotpair_site_lag_records > 0").contains("west"),
+              () -> prometheus.ask("{__name__=~\"up|hotpair_site_lag_records\"}[1m]"));
           assertContains(prometheus.ask(silent), "\"result\":[]");
           SiteDrill.connectSites(testbed.lab());
           prometheus.awaitAnswer(behind, "\"result\":[]", true);

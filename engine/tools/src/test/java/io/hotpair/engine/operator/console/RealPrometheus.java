@@ -30,7 +30,8 @@ public final class RealPrometheus implements AutoCloseable {
     Files.writeString(
         directory.resolve("prometheus.yml"),
         Files.readString(MONITORING.resolve("prometheus.yml"))
-            .replace("interval: 5s", "interval: 1s")
+            // Keep the scrape interval. It also limits the timeout, and a late scrape hides series.
+            .replace("evaluation_interval: 5s", "evaluation_interval: 1s")
             .replaceFirst(
                 "targets: .*",
                 "targets: ['%s']\n        labels: {cluster: prod, node: worker}"
