@@ -168,7 +168,7 @@ class EmbeddingIT {
         libraries(name -> !name.matches(OF_CHRONICLE)) + ":" + TARGET.resolve("test-classes");
     try (Processes cluster = new Processes(directory)) {
       cluster.start("cluster", with("disruptor-3.4.4", "cluster"));
-      // A client that has to wait for the cluster prints a notice.
+      // A client that has to wait for the cluster prints a notice, which is not expected below.
       Await.PROCESSES.until(
           () -> "redundancy in: " + cluster.output("cluster"),
           cluster::assertAlive,

@@ -23,8 +23,8 @@ public final class Server {
     tomcat.setBaseDir("tomcat");
     tomcat.setPort(0);
     tomcat.getConnector().setProperty("address", "127.0.0.1");
-    // Tomcat's housekeeping thread borrows each application's class loader for a moment. An
-    // undeployment in that moment reports the thread as the application's leak.
+    // Tomcat's background processor briefly takes each application's context class loader. An
+    // undeployment in that moment reports its thread as the application's leak.
     tomcat.getEngine().setBackgroundProcessorDelay(-1);
     tomcat.start();
     ownThreads = Thread.getAllStackTraces().keySet();

@@ -24,13 +24,13 @@ public final class RealPrometheus implements AutoCloseable {
   public RealPrometheus(Path directory, List<String> onHost, List<String> consoles)
       throws IOException {
     this.onHost = onHost;
-    // Shorten the alerts' pending periods from minutes to a second.
-    String rules = Files.readString(RULES).replaceAll("for: \\d+m", "for: 1s");
+    // Shorten the alerts' pending periods from minutes to two scrapes.
+    String rules = Files.readString(RULES).replaceAll("for: \\d+m", "for: 6s");
     Files.writeString(directory.resolve("alerts.yml"), rules);
     Files.writeString(
         directory.resolve("prometheus.yml"),
         Files.readString(MONITORING.resolve("prometheus.yml"))
-            // Keep the scrape interval. It also limits the timeout, and a late scrape hides series.
+            // The scrape interval stays, as it caps the timeout. A timeout marks series as stale.
             .replace("evaluation_interval: 5s", "evaluation_interval: 1s")
             .replaceFirst(
                 "targets: .*",
