@@ -15,8 +15,8 @@
 
   <properties>
     <module.name>io.hotpair.gateway</module.name>
-    <!-- As in the hotpair script, for GatewayAllocationTest. -->
-    <test.options>-XX:AutoBoxCacheMax=8192</test.options>
+    <!-- As in the hotpair script, for the tests that count allocations. -->
+    <test.options>-XX:AutoBoxCacheMax=8192 -XX:FreqInlineSize=110</test.options>
   </properties>
 
   <dependencies>

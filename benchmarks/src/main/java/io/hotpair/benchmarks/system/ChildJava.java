@@ -24,7 +24,7 @@ public final class ChildJava {
           "-XX:TieredStopAtLevel=4");
 
   private static final List<String> ONLY_OF_NODES =
-      List.of("-Xmn", "-XX:PerMethodTrapLimit=", "-XX:TypeProfileLevel=", "-XX:FreqInlineSize=");
+      List.of("-Xmn", "-XX:PerMethodTrapLimit=", "-XX:TypeProfileLevel=");
 
   private static final List<String> OF_GATEWAY = List.of("-XX:AutoBoxCacheMax=8192", "-Xmn16m");
 

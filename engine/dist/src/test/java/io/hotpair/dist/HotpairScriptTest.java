@@ -297,6 +297,15 @@ class HotpairScriptTest {
     assertFalse(Files.readString(home.resolve("options-of-maven")).contains("GC"));
   }
 
+  /** The tests that count allocations run with this limit. */
+  @ParameterizedTest
+  @CsvSource({"node", "watchdog", "gateway", "feed"})
+  void shouldLimitInliningForServers(String command) throws IOException, InterruptedException {
+    assertEquals(
+        List.of("-XX:FreqInlineSize=110"),
+        run(command).lines().filter(line -> line.startsWith("-XX:FreqInlineSize")).toList());
+  }
+
   @ParameterizedTest
   @CsvSource({"7, true", "8, false"})
   void shouldCountProcessorsAsTheJvmDoes(int processors, boolean isQuickCompilerOnly)
