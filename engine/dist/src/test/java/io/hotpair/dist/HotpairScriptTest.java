@@ -56,7 +56,7 @@ class HotpairScriptTest {
       #!/bin/sh
       for option; do
         case "$option" in
-          -Xm[sxn]* | -XX:TieredStopAtLevel=* | -XX:+UseSerialGC) echo "$option" ;;
+          -Xm[sxn]* | -XX:TieredStopAtLevel=* | -XX:+UseSerialGC | -XX:Freq*) echo "$option" ;;
           -version) exec "$REAL_JAVA" "$@" ;;
           *'/*') echo "build" $(cat "${option%/*}"/hotpair-engine-1.jar) in "${option%/*}" ;;
         esac
@@ -297,10 +297,10 @@ class HotpairScriptTest {
     assertFalse(Files.readString(home.resolve("options-of-maven")).contains("GC"));
   }
 
-  /** The tests that count allocations run with this limit. */
+  /** Without this option, Java 17 often keeps the iterators of Aeron's pollers. */
   @ParameterizedTest
   @CsvSource({"node", "watchdog", "gateway", "feed"})
-  void shouldLimitInliningForServers(String command) throws IOException, InterruptedException {
+  void shouldLimitInlining(String command) throws IOException, InterruptedException {
     assertEquals(
         List.of("-XX:FreqInlineSize=110"),
         run(command).lines().filter(line -> line.startsWith("-XX:FreqInlineSize")).toList());

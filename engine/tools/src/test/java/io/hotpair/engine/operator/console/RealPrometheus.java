@@ -24,7 +24,7 @@ public final class RealPrometheus implements AutoCloseable {
   public RealPrometheus(Path directory, List<String> onHost, List<String> consoles)
       throws IOException {
     this.onHost = onHost;
-    // Shorten the alerts' pending periods from minutes to two scrapes.
+    // Shorten the alerts' pending periods from minutes to 6 s, which spans two scrapes.
     String rules = Files.readString(RULES).replaceAll("for: \\d+m", "for: 6s");
     Files.writeString(directory.resolve("alerts.yml"), rules);
     Files.writeString(
