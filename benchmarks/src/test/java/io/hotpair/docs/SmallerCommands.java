@@ -86,18 +86,14 @@ final class SmallerCommands {
     String cold = brief + " --warm-up 0";
     // A cold comparison would start each cluster twice, to warm up the client.
     String warm = brief + " --warm-up 0.01";
-    // A saturated run is invalid if a node drops out, and cold nodes stall on few cores.
-    String patient = " --set hotpair.patience.floor.us=3000000";
     LOADS.put("bench report", "");
     LOADS.put("bench meter", "--runs 1 --seconds 0.1 --warm-up 0");
     LOADS.put("bench micro", " -f 0 -wi 0 -i 1 -r 1ms");
     LOADS.put("bench throughput", "--runs 1 --seconds 1 --warm-up 0 --start 1 --p99-us 0.001");
-    LOADS.put(
-        "bench saturation --polled", "--runs 1 --seconds 0.2 --warm-up 0 --polled 3" + patient);
+    LOADS.put("bench saturation --polled", "--runs 1 --seconds 0.2 --warm-up 0 --polled 3");
     LOADS.put(
         "bench saturation",
-        "--runs 1 --seconds 0.2 --warm-up 0 --sessions 1,2 --in-flight 16" + patient);
-    LOADS.put("bench compare .*--measure threads", warm + patient);
+        "--runs 1 --seconds 0.2 --warm-up 0 --sessions 1,2 --in-flight 16 --set hotpair.patience.floor.us=3000000");
     LOADS.put("bench results", "--profile smoke --only idle");
     // A backup gets only idle time, and on a single core, polling nodes would leave it none.
     LOADS.put("bench state", "--runs 1 --warm-up 0 --state 1 --rate 500 --set hotpair.idle=wait");
@@ -170,9 +166,8 @@ final class SmallerCommands {
     String changed = text;
     for (String option : options.split(" (?=--)")) {
       String name = Matcher.quoteReplacement(option.split(" ")[0]);
-      if (!name.isEmpty() && !name.equals("--set")) { // the command keeps its own settings
-        changed = changed.replaceAll(" " + name + "( [^-]\\S*|(?= |$))", "");
-      }
+      changed =
+          name.isEmpty() ? changed : changed.replaceAll(" " + name + "( [^-]\\S*|(?= |$))", "");
     }
     return (changed + " " + options).strip();
   }

@@ -24,14 +24,13 @@ public final class RealPrometheus implements AutoCloseable {
   public RealPrometheus(Path directory, List<String> onHost, List<String> consoles)
       throws IOException {
     this.onHost = onHost;
-    // Shorten the alerts' pending periods from minutes to 6 s, which spans two scrapes.
-    String rules = Files.readString(RULES).replaceAll("for: \\d+m", "for: 6s");
+    // Shorten the alerts' pending periods from minutes to a second.
+    String rules = Files.readString(RULES).replaceAll("for: \\d+m", "for: 1s");
     Files.writeString(directory.resolve("alerts.yml"), rules);
     Files.writeString(
         directory.resolve("prometheus.yml"),
         Files.readString(MONITORING.resolve("prometheus.yml"))
-            // The scrape interval stays, as it caps the timeout. A timeout marks series as stale.
-            .replace("evaluation_interval: 5s", "evaluation_interval: 1s")
+            .replace("interval: 5s", "interval: 1s")
             .replaceFirst(
                 "targets: .*",
                 "targets: ['%s']\n        labels: {cluster: prod, node: worker}"
