@@ -51,9 +51,8 @@ public final class Bench {
   }
 
   static CommandLine commandLine() {
-    return new CommandLine(new Bench())
+    return OneLineErrors.install(new CommandLine(new Bench()))
         .setCaseInsensitiveEnumValuesAllowed(true)
-        .setParameterExceptionHandler(OneLineErrors::onWrongParameter)
         .setExecutionExceptionHandler(Bench::onFailure)
         .setExecutionStrategy(
             parsed -> {

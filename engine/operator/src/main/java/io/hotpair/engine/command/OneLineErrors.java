@@ -36,6 +36,17 @@ public final class OneLineErrors {
 
   private OneLineErrors() {}
 
+  /**
+   * Sets a command's error handlers. This also initializes the classes that report a lack of
+   * memory, because a class whose initializer meets a full heap stays unusable.
+   */
+  public static CommandLine install(CommandLine command) {
+    var unused = OutOfMemory.values();
+    return command
+        .setParameterExceptionHandler(OneLineErrors::onWrongParameter)
+        .setExecutionExceptionHandler(OneLineErrors::onFailure);
+  }
+
   /** Reports an invalid option, and returns the exit code. */
   public static int onWrongParameter(CommandLine.ParameterException error, String[] arguments) {
     CommandLine command = error.getCommandLine();

@@ -182,14 +182,11 @@ public final class Hotpair {
 
   /** Runs a command and returns its exit code. Each error is printed as one line. */
   public static int execute(PrintWriter out, PrintWriter err, String... arguments) {
-
     CommandLine command =
-        commandLineFor(arguments)
+        OneLineErrors.install(commandLineFor(arguments))
             .setOut(out)
             .setErr(err)
-            .setCaseInsensitiveEnumValuesAllowed(true)
-            .setParameterExceptionHandler(OneLineErrors::onWrongParameter)
-            .setExecutionExceptionHandler(OneLineErrors::onFailure);
+            .setCaseInsensitiveEnumValuesAllowed(true);
     try {
       return command.execute(arguments);
     } catch (OutOfMemoryError | LinkageError e) {

@@ -8,8 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.client.AsyncClient;
 import io.hotpair.engine.client.AsyncClientContext;
+import io.hotpair.engine.command.OneLineErrors;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.host.OutOfMemory;
 import io.hotpair.engine.process.FreePorts;
 import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.replica.ReplicaContext;
@@ -21,7 +23,9 @@ import io.hotpair.testing.EmptySnapshots;
 import io.hotpair.testing.Processes;
 import io.hotpair.testing.Program;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fills a node's heap with small objects, so that not even an error's report has room. */
 class FullHeapIT {
@@ -152,6 +157,34 @@ class FullHeapIT {
     }
   }
 
+  /** Runs a command, uses the named class with a full heap, and then describes an error. */
+  static final class LateReport {
+    /** More than the four errors with a stack trace that the JVM keeps in reserve. */
+    private static final int FILLS = 6;
+
+    public static void main(String[] arguments) throws ClassNotFoundException {
+      PrintWriter discarded = new PrintWriter(Writer.nullWriter());
+      Hotpair.execute(discarded, discarded, "--version");
+      OutOfMemoryError error = new OutOfMemoryError("Java heap space");
+      Class<?> needed = Class.forName(arguments[0], false, ClassLoader.getSystemClassLoader());
+      var unused = needed.getDeclaredMethods(); // links the class, but does not initialize it
+      for (int i = 0; i < FILLS; i++) {
+        try {
+          Leak.fill();
+        } catch (OutOfMemoryError e) {
+          // The next round takes the room that this error frees.
+        }
+      }
+      try {
+        Class.forName(arguments[0]);
+      } catch (OutOfMemoryError e) {
+        // The initializer has failed, unless the command ran it.
+      }
+      Leak.KEPT.set(null);
+      System.out.println(OneLineErrors.describe(error));
+    }
+  }
+
   private Process start(String threads, String collector, Class<?> main, Object... arguments)
       throws IOException {
     Map<Setting, Object> common =
@@ -237,6 +270,16 @@ class FullHeapIT {
     awaitOutput("node-0: HEAP_LOW");
     client.submit(new byte[] {RELEASE}, TIMEOUT).join();
     awaitOutput("resolved: HEAP_LOW");
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {OneLineErrors.class, OutOfMemory.class})
+  void shouldReportOnceMemoryIsBack(Class<?> needed) {
+    List<String> options = List.of("-Xmx24m", "-XX:+UseSerialGC");
+    assertContains(
+        Program.java(options, LateReport.class, needed.getName()).expect(0),
+        "out of heap",
+        "raise -Xmx");
   }
 
   @Test
