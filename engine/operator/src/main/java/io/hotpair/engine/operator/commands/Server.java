@@ -37,13 +37,11 @@ record Server(String title, Lifetime lifetime, Callable<Throwable> task) {
   static void serveAll(List<Server> servers, PrintWriter err) throws InterruptedException {
     ExecutorService threads = Executors.newFixedThreadPool(servers.size());
     try {
-      List<Future<Optional<String>>> ends =
-          servers.stream()
-              .map(
-                  each -> threads.submit(() -> each.lifetime.guard(() -> each.serveAndReport(err))))
-              .toList();
+      List<Callable<Optional<String>>> tasks = new ArrayList<>();
+      servers.forEach(each -> tasks.add(() -> each.lifetime.guard(() -> each.serveAndReport(err))));
       List<String> failed = new ArrayList<>();
-      for (Future<Optional<String>> end : ends) {
+      // Waits for all servers first, so that a report that throws does not stop the others.
+      for (Future<Optional<String>> end : threads.invokeAll(tasks)) {
         end.get().ifPresent(failed::add);
       }
       if (!failed.isEmpty()) {

@@ -1,0 +1,65 @@
+package io.hotpair.engine.operator.commands;
+
+import static io.hotpair.testing.Await.await;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.process.server.Lifetime;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import sun.misc.Signal;
+import sun.misc.SignalHandler;
+
+class ServerTest {
+  @AfterEach
+  void giveTheSignalsBack() {
+    Signal.handle(new Signal("TERM"), SignalHandler.SIG_DFL);
+    Signal.handle(new Signal("INT"), SignalHandler.SIG_DFL);
+  }
+
+  @Test
+  void shouldKeepTheOthersRunningIfAReportRunsOutOfMemory() {
+    Error full = new OutOfMemoryError("Java heap space");
+    AtomicReference<Thread> reporter = new AtomicReference<>();
+    PrintWriter err =
+        new PrintWriter(Writer.nullWriter()) {
+          @Override
+          public void println(String line) {
+            reporter.set(Thread.currentThread());
+            throw full;
+          }
+        };
+    Thread caller = Thread.currentThread();
+    AtomicBoolean hasKeptRunning = new AtomicBoolean();
+    Callable<Throwable> healthy =
+        () -> {
+          await(
+              "the failed server's thread is idle",
+              () -> reporter.get() != null && reporter.get().getState() == Thread.State.WAITING);
+          await(
+              "the caller waits for this server",
+              () -> LockSupport.getBlocker(caller) instanceof Future<?> end && !end.isDone());
+          hasKeptRunning.set(true);
+          return null;
+        };
+    Lifetime process = new Lifetime(false);
+    List<Server> servers =
+        List.of(
+            new Server("failed", process.part(), () -> full),
+            new Server("healthy", process.part(), healthy));
+
+    Exception end = assertThrows(IllegalStateException.class, () -> Server.serveAll(servers, err));
+
+    assertTrue(hasKeptRunning.get());
+    assertSame(full, end.getCause());
+  }
+}
