@@ -50,6 +50,7 @@ public final class OutOfMemoryExit implements AutoCloseable {
     isExiting = true;
     LockSupport.unpark(printer);
     for (int i = 0; i < PRINT_CHECKS && printer.isAlive(); i++) {
+      Thread.interrupted(); // an interrupt would end every wait at once
       LockSupport.parkNanos(PRINT_CHECK_NS);
     }
     Runtime.getRuntime().halt(FAILURE);
