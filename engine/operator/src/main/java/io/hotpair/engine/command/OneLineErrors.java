@@ -37,11 +37,11 @@ public final class OneLineErrors {
   private OneLineErrors() {}
 
   /**
-   * Sets a command's error handlers. This also initializes the classes that report a lack of
-   * memory, because a class whose initializer meets a full heap stays unusable.
+   * Sets a command's error handlers. Also initializes the classes that a report needs, because a
+   * class stays unusable if its initializer runs out of memory.
    */
   public static CommandLine install(CommandLine command) {
-    var unused = OutOfMemory.values();
+    var unused = List.of(OutOfMemory.HEAP, SystemError.NO_SPACE);
     return command
         .setParameterExceptionHandler(OneLineErrors::onWrongParameter)
         .setExecutionExceptionHandler(OneLineErrors::onFailure);

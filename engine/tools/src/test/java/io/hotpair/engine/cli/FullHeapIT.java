@@ -12,12 +12,14 @@ import io.hotpair.engine.command.OneLineErrors;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.OutOfMemory;
+import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.FreePorts;
 import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.replica.ReplicaContext;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.watchdog.Watchdog;
 import io.hotpair.engine.watchdog.WatchdogContext;
+import io.hotpair.journal.disk.SystemError;
 import io.hotpair.testing.Await;
 import io.hotpair.testing.EmptySnapshots;
 import io.hotpair.testing.Processes;
@@ -157,22 +159,23 @@ class FullHeapIT {
     }
   }
 
-  /** Runs a command, uses the named class with a full heap, and then describes an error. */
+  /** Runs a command, initializes the named class on a full heap, and then describes an error. */
   static final class LateReport {
-    /** More than the four errors with a stack trace that the JVM keeps in reserve. */
+    /** The JVM preallocates four errors with stack traces, and each frees memory after its use. */
     private static final int FILLS = 6;
 
     public static void main(String[] arguments) throws ClassNotFoundException {
       PrintWriter discarded = new PrintWriter(Writer.nullWriter());
       Hotpair.execute(discarded, discarded, "--version");
-      OutOfMemoryError error = new OutOfMemoryError("Java heap space");
+      Exception error =
+          new CommandException("cannot read /data", new OutOfMemoryError("Java heap space"));
       Class<?> needed = Class.forName(arguments[0], false, ClassLoader.getSystemClassLoader());
       var unused = needed.getDeclaredMethods(); // links the class, but does not initialize it
       for (int i = 0; i < FILLS; i++) {
         try {
           Leak.fill();
         } catch (OutOfMemoryError e) {
-          // The next round takes the room that this error frees.
+          // The next iteration fills the memory that this error frees.
         }
       }
       try {
@@ -273,7 +276,7 @@ class FullHeapIT {
   }
 
   @ParameterizedTest
-  @ValueSource(classes = {OneLineErrors.class, OutOfMemory.class})
+  @ValueSource(classes = {OneLineErrors.class, OutOfMemory.class, SystemError.class})
   void shouldReportOnceMemoryIsBack(Class<?> needed) {
     List<String> options = List.of("-Xmx24m", "-XX:+UseSerialGC");
     assertContains(
