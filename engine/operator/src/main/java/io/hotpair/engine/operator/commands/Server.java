@@ -38,7 +38,7 @@ record Server(String title, Lifetime lifetime, Callable<Throwable> task) {
     ExecutorService threads = Executors.newFixedThreadPool(servers.size());
     try {
       List<Callable<Optional<String>>> tasks = new ArrayList<>();
-      servers.forEach(each -> tasks.add(() -> each.lifetime.guard(() -> each.serveAndReport(err))));
+      servers.forEach(each -> tasks.add(() -> each.serveBesideOthers(err)));
       List<String> failed = new ArrayList<>();
       // Waits for all servers first, so that a report that throws does not stop the others.
       for (Future<Optional<String>> end : threads.invokeAll(tasks)) {
@@ -54,6 +54,14 @@ record Server(String title, Lifetime lifetime, Callable<Throwable> task) {
     }
   }
 
+  private Optional<String> serveBesideOthers(PrintWriter err) throws Exception {
+    try {
+      return lifetime.guard(() -> serveAndReport(err));
+    } catch (Error e) {
+      return report(e, err); // the first report has failed, or the guard could not start
+    }
+  }
+
   private Optional<String> serveAndReport(PrintWriter err) {
     Throwable failure;
     try {
@@ -62,9 +70,10 @@ record Server(String title, Lifetime lifetime, Callable<Throwable> task) {
       lifetime.fail(e); // the report, too, may run out of memory
       failure = e;
     }
-    if (failure == null) {
-      return Optional.empty();
-    }
+    return failure == null ? Optional.empty() : report(failure, err);
+  }
+
+  private Optional<String> report(Throwable failure, PrintWriter err) {
     String text = describe(failure);
     err.println(
         "hotpair: "

@@ -1,12 +1,15 @@
 package io.hotpair.engine.operator.commands;
 
 import static io.hotpair.testing.Await.await;
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.server.Lifetime;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.Writer;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -27,7 +30,30 @@ class ServerTest {
   }
 
   @Test
-  void shouldKeepTheOthersRunningIfAReportRunsOutOfMemory() {
+  void shouldReportAgainIfTheFirstReportRunsOutOfMemory() {
+    Error full = new OutOfMemoryError("Java heap space");
+    StringWriter printed = new StringWriter();
+    AtomicBoolean isFull = new AtomicBoolean(true);
+    PrintWriter err =
+        new PrintWriter(printed) {
+          @Override
+          public void println(String line) {
+            if (isFull.getAndSet(false)) {
+              throw full;
+            }
+            super.println(line);
+          }
+        };
+    List<Server> servers = List.of(new Server("risk", new Lifetime(false).part(), () -> full));
+
+    Exception end = assertThrows(CommandException.class, () -> Server.serveAll(servers, err));
+
+    assertContains(printed.toString(), "hotpair: risk has stopped: out of heap", "raise -Xmx");
+    assertContains(end.getMessage(), "risk has stopped");
+  }
+
+  @Test
+  void shouldKeepTheOthersRunningIfEveryReportRunsOutOfMemory() {
     Error full = new OutOfMemoryError("Java heap space");
     AtomicReference<Thread> reporter = new AtomicReference<>();
     PrintWriter err =
