@@ -26,7 +26,13 @@ public final class OutOfMemoryExit implements AutoCloseable {
   /** A thread of its own, because standard error may be a full pipe. */
   private final Thread printer = new Thread(this::printOnExit, "out-of-memory-message");
 
-  private volatile boolean isExiting;
+  private volatile State state = State.READY;
+
+  private enum State {
+    READY,
+    EXITING,
+    CLOSED
+  }
 
   public OutOfMemoryExit() {
     try {
@@ -45,9 +51,12 @@ public final class OutOfMemoryExit implements AutoCloseable {
     return error instanceof OutOfMemoryError || error.getCause() instanceof OutOfMemoryError;
   }
 
-  /** Prints the cause, and ends the process. */
-  public void now() {
-    isExiting = true;
+  /** Prints the cause, and ends the process. Does nothing after {@link #close}. */
+  public synchronized void now() {
+    if (state == State.CLOSED) {
+      return;
+    }
+    state = State.EXITING;
     LockSupport.unpark(printer);
     for (int i = 0; i < PRINT_CHECKS && printer.isAlive(); i++) {
       Thread.interrupted(); // an interrupt would end every wait at once
@@ -57,11 +66,11 @@ public final class OutOfMemoryExit implements AutoCloseable {
   }
 
   private void printOnExit() {
-    while (!isExiting) {
-      if (Thread.interrupted()) {
-        return;
-      }
+    while (state == State.READY) {
       LockSupport.park();
+    }
+    if (state == State.CLOSED) {
+      return;
     }
     try {
       err.write(message);
@@ -71,7 +80,8 @@ public final class OutOfMemoryExit implements AutoCloseable {
   }
 
   @Override
-  public void close() {
-    printer.interrupt();
+  public synchronized void close() {
+    state = State.CLOSED;
+    LockSupport.unpark(printer);
   }
 }

@@ -10,13 +10,28 @@ import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class OutOfMemoryExitTest {
-  /** The shutdown's timer is interrupted if its server returns just as the time is up. */
+  /** The shutdown's timer is interrupted if its server returns just as the timeout expires. */
   static final class Interrupted {
     public static void main(String[] arguments) {
       OutOfMemoryExit exit = new OutOfMemoryExit();
       Thread.currentThread().interrupt();
       exit.now();
     }
+  }
+
+  /** The timer can also come so late that its server has already closed the exit. */
+  static final class Closed {
+    public static void main(String[] arguments) {
+      OutOfMemoryExit exit = new OutOfMemoryExit();
+      exit.close();
+      exit.now();
+    }
+  }
+
+  @Test
+  void shouldNotEndTheProcessOnceClosed() {
+    Program.Result result = Program.java(List.of(), Closed.class).run();
+    assertEquals(0, result.exitCode(), result::toString);
   }
 
   @Test
