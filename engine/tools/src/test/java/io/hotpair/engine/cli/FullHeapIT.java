@@ -161,7 +161,7 @@ class FullHeapIT {
 
   /** Runs a command, initializes the named class on a full heap, and then describes an error. */
   static final class LateReport {
-    /** The JVM preallocates four errors with stack traces, and each frees memory after its use. */
+    /** The JVM preallocates four errors, whose stack traces become garbage once they are thrown. */
     private static final int FILLS = 6;
 
     public static void main(String[] arguments) throws ClassNotFoundException {
