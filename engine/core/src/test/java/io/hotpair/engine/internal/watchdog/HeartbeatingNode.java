@@ -119,14 +119,15 @@ final class HeartbeatingNode implements ControlHandler, AutoCloseable {
     return registerId != 0 && beats >= beatsAtFollowing + 2;
   }
 
-  void askFor(HeartbeatingNode newcomer) {
+  /** Returns whether the request was sent. Aeron refuses an offer that does not fit its term. */
+  boolean askFor(HeartbeatingNode newcomer) {
     PeerMessage request =
         new PeerMessage.AdmitRequest(
             new Member(id, incarnation),
             view.version(),
             new Member(newcomer.id, newcomer.incarnation));
     UnsafeBuffer frame = new UnsafeBuffer(new byte[PeerFrame.MAX_LENGTH]);
-    transport.control().send(frame, PeerFrame.encode(request, frame));
+    return transport.control().send(frame, PeerFrame.encode(request, frame));
   }
 
   @Override

@@ -103,7 +103,7 @@ class WatchdogTest {
     runUntil(() -> a.view.version() == 1 && b.view.version() == 1 && b.isFollowing());
     assertEquals(view(1, 1, a), a.view);
 
-    a.askFor(b);
+    runUntil(() -> a.askFor(b));
     runUntil(() -> b.view.version() == 2);
     assertEquals(view(2, 1, a, b), b.view);
 
@@ -113,7 +113,7 @@ class WatchdogTest {
 
     HeartbeatingNode again = startNode(0, 7);
     runUntil(() -> again.view.version() == 3 && again.isFollowing());
-    b.askFor(again);
+    runUntil(() -> b.askFor(again));
     runUntil(() -> again.view.version() == 4 && rig.watchdog.view().version() == 4);
 
     rig.watchdog.close();
@@ -157,7 +157,7 @@ class WatchdogTest {
     HeartbeatingNode a = startNode(0, 5);
     HeartbeatingNode b = startNode(1, 6);
     runUntil(() -> a.view.version() == 1 && b.view.version() == 1 && b.isFollowing());
-    a.askFor(b);
+    runUntil(() -> a.askFor(b));
     runUntil(() -> a.view.version() == 2 && b.view.version() == 2);
     AtomicReference<CompletableFuture<View>> answer = new AtomicReference<>();
     runUntil(
