@@ -57,7 +57,7 @@ record Server(String title, Lifetime lifetime, Callable<Throwable> task) {
   private Optional<String> serveBesideOthers(PrintWriter err) throws Exception {
     try {
       return lifetime.guard(() -> serveAndReport(err));
-    } catch (Error e) {
+    } catch (RuntimeException | Error e) {
       return report(e, err); // the first report has failed, or the guard could not start
     }
   }

@@ -67,6 +67,7 @@ public final class OutOfMemoryExit implements AutoCloseable {
 
   private void printOnExit() {
     while (state == State.READY) {
+      Thread.interrupted(); // an interrupt would make this loop spin
       LockSupport.park();
     }
     if (state == State.CLOSED) {

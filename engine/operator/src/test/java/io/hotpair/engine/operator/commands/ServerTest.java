@@ -53,6 +53,23 @@ class ServerTest {
   }
 
   @Test
+  void shouldReportAFailureThatCannotBeDescribed() {
+    Exception failure =
+        new Exception() {
+          @Override
+          public String getMessage() {
+            throw new UnsupportedOperationException("no message");
+          }
+        };
+    StringWriter printed = new StringWriter();
+    List<Server> servers = List.of(new Server("risk", new Lifetime(false).part(), () -> failure));
+
+    assertThrows(CommandException.class, () -> Server.serveAll(servers, new PrintWriter(printed)));
+
+    assertContains(printed.toString(), "hotpair: risk has stopped: ", "no message");
+  }
+
+  @Test
   void shouldKeepTheOthersRunningIfEveryReportRunsOutOfMemory() {
     Error full = new OutOfMemoryError("Java heap space");
     AtomicReference<Thread> reporter = new AtomicReference<>();
