@@ -28,10 +28,8 @@ public final class CommandLoop {
 
   /** Returns the command-line parser for a command. */
   static CommandLine line(String[] words) {
-    return new CommandLine(isBench(words) ? Bench.class : Hotpair.class)
-        .setCaseInsensitiveEnumValuesAllowed(true)
-        .setParameterExceptionHandler(OneLineErrors::onWrongParameter)
-        .setExecutionExceptionHandler(OneLineErrors::onFailure);
+    return OneLineErrors.install(new CommandLine(isBench(words) ? Bench.class : Hotpair.class))
+        .setCaseInsensitiveEnumValuesAllowed(true);
   }
 
   /** Returns the arguments for that parser. */
