@@ -62,7 +62,7 @@
     <errorprone.version>2.42.0</errorprone.version>
     <!-- Must match the version that maven-compiler-plugin uses. -->
     <plexus-compiler.version>2.15.0</plexus-compiler.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <!-- The JVM that runs the tests: -Dtest.jvm=/path/to/another/bin/java runs them on another JDK. -->
     <test.jvm>${java.home}/bin/java</test.jvm>
     <java.options>${maven.multiModuleProjectDirectory}/.mvn/java-options</java.options>
@@ -338,7 +338,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.5.1</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <includes>

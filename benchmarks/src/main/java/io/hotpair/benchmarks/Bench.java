@@ -54,11 +54,10 @@ public final class Bench {
     return OneLineErrors.install(new CommandLine(new Bench()))
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setExecutionExceptionHandler(Bench::onFailure)
-        .setExecutionStrategy(
-            parsed -> {
-              RateLists.requireUnambiguous(parsed);
-              return new CommandLine.RunLast().execute(parsed);
-            });
+        .setExecutionStrategy(parsed -> {
+          RateLists.requireUnambiguous(parsed);
+          return new CommandLine.RunLast().execute(parsed);
+        });
   }
 
   /**

@@ -45,11 +45,8 @@ final class CommandReference {
       List<String> shared = options.stream().map(Group::squeezed).toList();
       return OPTION
           .matcher(help)
-          .replaceAll(
-              it ->
-                  shared.contains(squeezed(it.group()))
-                      ? ""
-                      : Matcher.quoteReplacement(it.group()));
+          .replaceAll(it ->
+              shared.contains(squeezed(it.group())) ? "" : Matcher.quoteReplacement(it.group()));
     }
 
     private static String squeezed(String text) {

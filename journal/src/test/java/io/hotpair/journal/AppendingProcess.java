@@ -21,13 +21,12 @@ final class AppendingProcess {
     long first = journal.lastSequence();
     if (haltAt > 0) {
       Thread halter =
-          new Thread(
-              () -> {
-                while (journal.lastSequence() < first + haltAt) {
-                  Thread.onSpinWait();
-                }
-                Runtime.getRuntime().halt(0);
-              });
+          new Thread(() -> {
+            while (journal.lastSequence() < first + haltAt) {
+              Thread.onSpinWait();
+            }
+            Runtime.getRuntime().halt(0);
+          });
       halter.setDaemon(true);
       halter.start();
     }

@@ -90,10 +90,9 @@ public final class Group implements AutoCloseable {
         context ->
             context
                 .imageLivenessTimeoutNs(WAIT.timeout().toNanos())
-                .receiveChannelEndpointSupplier(
-                    (channel, dispatcher, status, driver) ->
-                        new DebugReceiveChannelEndpoint(
-                            channel, dispatcher, status, driver, losses, (a, b, length) -> false));
+                .receiveChannelEndpointSupplier((channel, dispatcher, status, driver) ->
+                    new DebugReceiveChannelEndpoint(
+                        channel, dispatcher, status, driver, losses, (a, b, length) -> false));
   }
 
   /** Gives subsequently started drivers a clock that the test advances. */

@@ -188,10 +188,9 @@ class KeysTest {
   private static boolean isTold(Group group, String whoAndWhat) {
     int blank = whoAndWhat.indexOf(' ');
     return group.errors.stream()
-        .anyMatch(
-            error ->
-                error.startsWith(whoAndWhat.substring(0, blank))
-                    && error.contains(whoAndWhat.substring(blank)));
+        .anyMatch(error ->
+            error.startsWith(whoAndWhat.substring(0, blank))
+                && error.contains(whoAndWhat.substring(blank)));
   }
 
   /** An eavesdropper that records and replays the datagrams of node 0. */

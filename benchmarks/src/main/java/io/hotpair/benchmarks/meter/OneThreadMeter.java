@@ -200,9 +200,8 @@ public final class OneThreadMeter implements Meter, AnswerListener {
   @Override
   public Map<Figure, Double> read() {
     Map<Figure, Double> medians = new EnumMap<>(Figure.class);
-    figures.forEach(
-        (figure, values) ->
-            medians.put(figure, values.lowestEquivalentValue(values.getValueAtPercentile(50))));
+    figures.forEach((figure, values) ->
+        medians.put(figure, values.lowestEquivalentValue(values.getValueAtPercentile(50))));
     figures.clear();
     return medians;
   }

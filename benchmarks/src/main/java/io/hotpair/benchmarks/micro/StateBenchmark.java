@@ -97,14 +97,13 @@ public class StateBenchmark extends NanosBenchmark {
     OrderBookService fresh = new OrderBookService();
     new ServiceCall(fresh); // Calls onStart.
     Queue<UnsafeBuffer> rest = new ArrayDeque<>(frames);
-    fresh.readSnapshot(
-        handler -> {
-          UnsafeBuffer frame = rest.poll();
-          if (frame != null) {
-            handler.frame(frame, 0, frame.capacity());
-          }
-          return frame != null;
-        });
+    fresh.readSnapshot(handler -> {
+      UnsafeBuffer frame = rest.poll();
+      if (frame != null) {
+        handler.frame(frame, 0, frame.capacity());
+      }
+      return frame != null;
+    });
     return fresh.digest();
   }
 }

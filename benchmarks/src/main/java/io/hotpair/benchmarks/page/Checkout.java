@@ -92,18 +92,17 @@ public final class Checkout {
   }
 
   private static void requireOrigin(Origin origin, Map<Section, SectionResult> results) {
-    results.forEach(
-        (section, result) -> {
-          if (!result.origin().equals(origin)) {
-            throw new CommandException(
-                "the stored section '"
-                    + section
-                    + "' was measured with "
-                    + result.origin().differenceFrom(origin)
-                    + ". One page cannot mix them, so nothing was changed. Measure all sections"
-                    + " with ./hotpair bench results");
-          }
-        });
+    results.forEach((section, result) -> {
+      if (!result.origin().equals(origin)) {
+        throw new CommandException(
+            "the stored section '"
+                + section
+                + "' was measured with "
+                + result.origin().differenceFrom(origin)
+                + ". One page cannot mix them, so nothing was changed. Measure all sections"
+                + " with ./hotpair bench results");
+      }
+    });
   }
 
   /** Rewrites the page, its plots and the README's table from the stored results. */

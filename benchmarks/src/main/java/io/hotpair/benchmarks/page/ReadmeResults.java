@@ -61,12 +61,11 @@ final class ReadmeResults {
     StringBuilder text = new StringBuilder("\n");
     results.values().stream()
         .findFirst()
-        .ifPresent(
-            result ->
-                text.append("The workload is an order book with its outputs and a subscriber.")
-                    .append(" All processes shared one machine:\n")
-                    .append(result.origin().machine())
-                    .append(". "));
+        .ifPresent(result ->
+            text.append("The workload is an order book with its outputs and a subscriber.")
+                .append(" All processes shared one machine:\n")
+                .append(result.origin().machine())
+                .append(". "));
     text.append(
         "[Benchmark results](docs/" + ResultsPage.FILE + ") has the commands and more.\n\n");
     text.append("| Measurement | Hotpair | Three-node Aeron Cluster |\n|---|---|---|\n");

@@ -137,11 +137,10 @@ final class ResultsPage {
               FAULTS ->
               Optional.empty();
         };
-    plot.ifPresent(
-        image -> {
-          files.put(plotOf(section), image.svg());
-          paragraph("![" + image.title() + "](" + plotOf(section) + ")");
-        });
+    plot.ifPresent(image -> {
+      files.put(plotOf(section), image.svg());
+      paragraph("![" + image.title() + "](" + plotOf(section) + ")");
+    });
   }
 
   /** Says whether the orders were real or generated. */

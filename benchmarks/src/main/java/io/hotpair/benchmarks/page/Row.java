@@ -59,15 +59,14 @@ record Row(String title, String figure, String label, double divisor, boolean ha
         .filter(it -> it.system().equals(system) && it.figure().equals(figure))
         .filter(it -> it.label().startsWith(label) && !Double.isNaN(it.median()))
         .findFirst()
-        .map(
-            it ->
-                new Spread(
-                    system,
-                    it.label(),
-                    figure,
-                    it.median() / divisor,
-                    it.least() / divisor,
-                    it.most() / divisor,
-                    it.runs()));
+        .map(it ->
+            new Spread(
+                system,
+                it.label(),
+                figure,
+                it.median() / divisor,
+                it.least() / divisor,
+                it.most() / divisor,
+                it.runs()));
   }
 }

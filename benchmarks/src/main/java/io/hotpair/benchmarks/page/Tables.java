@@ -55,10 +55,9 @@ final class Tables {
   static Optional<String> transportOf(BenchResult result, String system) {
     Map<String, String> settings = result.settings().getOrDefault(system, Map.of());
     return Optional.ofNullable(settings.get(Setting.CHANNEL.key()))
-        .or(
-            () ->
-                Optional.ofNullable(settings.get("channels"))
-                    .map(text -> text.endsWith("multicast") ? "multicast" : "unicast"));
+        .or(() ->
+            Optional.ofNullable(settings.get("channels"))
+                .map(text -> text.endsWith("multicast") ? "multicast" : "unicast"));
   }
 
   /** Returns a column for each system. */
@@ -100,14 +99,10 @@ final class Tables {
 
   private static Optional<String> ratio(BenchResult result, Row row, Spread other) {
     return pairsWith(result, row, other)
-        .flatMap(
-            pairs ->
-                row.in(result, HOTPAIR)
-                    .map(
-                        own ->
-                            quotient(own, other)
-                                + RunRatios.text(result, pairs)
-                                + wins(row, pairs)));
+        .flatMap(pairs ->
+            row.in(result, HOTPAIR)
+                .map(own ->
+                    quotient(own, other) + RunRatios.text(result, pairs) + wins(row, pairs)));
   }
 
   /** Divides the medians as they are printed, so that a reader gets the same ratio. */
@@ -143,22 +138,19 @@ final class Tables {
         .cells()
         .forEach(cell -> kinds.computeIfAbsent(cell.kind(), any -> new ArrayList<>()).add(cell));
     Table table = new Table("Kind of fault", "Faults", "Longest gap, ms", "Worst case", "Verdict");
-    kinds.forEach(
-        (kind, cells) -> {
-          List<String> key = List.of(kind);
-          int faults = cells.stream().mapToInt(cell -> cell.gapsMillis().size()).sum();
-          MatrixResult.Cell worst =
-              Collections.max(cells, Comparator.comparing(MatrixResult.Cell::longestGap));
-          table.put(key, "Faults", Integer.toString(faults));
-          if (faults > 0) {
-            table.put(key, "Longest gap, ms", number(worst.longestGap()));
-            table.put(key, "Worst case", "`" + worst.cell() + "`");
-          }
-          table.put(
-              key,
-              "Verdict",
-              cells.stream().allMatch(MatrixResult.Cell::ok) ? "passed" : "**FAILED**");
-        });
+    kinds.forEach((kind, cells) -> {
+      List<String> key = List.of(kind);
+      int faults = cells.stream().mapToInt(cell -> cell.gapsMillis().size()).sum();
+      MatrixResult.Cell worst =
+          Collections.max(cells, Comparator.comparing(MatrixResult.Cell::longestGap));
+      table.put(key, "Faults", Integer.toString(faults));
+      if (faults > 0) {
+        table.put(key, "Longest gap, ms", number(worst.longestGap()));
+        table.put(key, "Worst case", "`" + worst.cell() + "`");
+      }
+      table.put(
+          key, "Verdict", cells.stream().allMatch(MatrixResult.Cell::ok) ? "passed" : "**FAILED**");
+    });
     return table.toString();
   }
 

@@ -76,12 +76,9 @@ final class Comparison implements Runnable {
   private void measureAll() {
     facts =
         Stream.of(Role.values())
-            .map(
-                role ->
-                    calls.call(
-                        role,
-                        new Request.Describe(job.host(role), job.titleOf(role)),
-                        HostFacts.class))
+            .map(role ->
+                calls.call(
+                    role, new Request.Describe(job.host(role), job.titleOf(role)), HostFacts.class))
             .toList();
     RemoteHosts hosts = new RemoteHosts(job, addresses(), portBase(), calls, processes);
     HotpairSystem hotpair = checkHosts(new Doctors(hosts));
@@ -94,13 +91,10 @@ final class Comparison implements Runnable {
     String workload =
         load.headline()
             .map(day -> "the sample order book with a subscriber, and " + day)
-            .orElseGet(
-                () ->
-                    "the service "
-                        + setups.service()
-                        + (job.input().isEmpty()
-                            ? ""
-                            : " and " + Path.of(job.input()).getFileName()));
+            .orElseGet(() ->
+                "the service "
+                    + setups.service()
+                    + (job.input().isEmpty() ? "" : " and " + Path.of(job.input()).getFileName()));
     progress.begin(workload, facts, checks, warnings);
     for (Job.Part part : job.parts()) {
       measure(part, hotpair, load);

@@ -64,13 +64,12 @@ record Doctors(RemoteHosts hosts) {
     return MessageLines.fromJson(line, JsonNode.class)
         .path("checks")
         .valueStream()
-        .map(
-            each ->
-                new Check(
-                    host,
-                    each.path("level").asText(),
-                    each.path("check").asText(),
-                    each.path("text").asText()));
+        .map(each ->
+            new Check(
+                host,
+                each.path("level").asText(),
+                each.path("check").asText(),
+                each.path("text").asText()));
   }
 
   static List<Check> failuresIn(List<Check> checks) {

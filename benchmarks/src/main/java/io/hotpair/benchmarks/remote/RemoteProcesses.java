@@ -41,9 +41,8 @@ final class RemoteProcesses {
   /** Returns 0 if the process has exited. */
   long cpuMs(ChildProcess child, String thread, Runnable poll) {
     return find(child)
-        .map(
-            process ->
-                calls.call(process.role, new Request.CpuMs(process.id, thread), Long.class, poll))
+        .map(process ->
+            calls.call(process.role, new Request.CpuMs(process.id, thread), Long.class, poll))
         .orElse(0L);
   }
 

@@ -89,18 +89,17 @@ final class SshSession {
   void listen(Consumer<String> onLine, Consumer<String> onEnd) {
     heardNs = System.nanoTime();
     daemon(() -> exchangeHeartbeats(onEnd));
-    daemon(
-        () -> {
-          try {
-            for (String line = in.readLine(); line != null; line = in.readLine()) {
-              heardNs = System.nanoTime();
-              onLine.accept(line);
-            }
-            onEnd.accept(whyEnded("the session has ended"));
-          } catch (IOException | UncheckedIOException e) {
-            onEnd.accept(whyEnded(e.getMessage())); // the last line may be incomplete
-          }
-        });
+    daemon(() -> {
+      try {
+        for (String line = in.readLine(); line != null; line = in.readLine()) {
+          heardNs = System.nanoTime();
+          onLine.accept(line);
+        }
+        onEnd.accept(whyEnded("the session has ended"));
+      } catch (IOException | UncheckedIOException e) {
+        onEnd.accept(whyEnded(e.getMessage())); // the last line may be incomplete
+      }
+    });
   }
 
   /** Drops the line if the session has ended, which {@link #listen} reports. */

@@ -87,13 +87,12 @@ final class Warnings {
             .filter(check -> check.level().equals("WARN") && !HARMLESS.contains(check.check()))
             .collect(Collectors.groupingBy(Check::check, LinkedHashMap::new, Collectors.toList()));
     return byName.values().stream()
-        .map(
-            same ->
-                same.get(0)
-                    + (same.get(0).text().contains(" hotpair.") ? " Use --set." : "")
-                    + (same.size() > 1
-                        ? " The report's details have " + (same.size() - 1) + " more like this."
-                        : ""))
+        .map(same ->
+            same.get(0)
+                + (same.get(0).text().contains(" hotpair.") ? " Use --set." : "")
+                + (same.size() > 1
+                    ? " The report's details have " + (same.size() - 1) + " more like this."
+                    : ""))
         .toList();
   }
 

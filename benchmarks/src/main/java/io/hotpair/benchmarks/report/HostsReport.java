@@ -83,17 +83,16 @@ public final class HostsReport {
   private static void addPlots(ReportPage page, HostsResult result) {
     result
         .parts()
-        .forEach(
-            (part, results) -> {
-              if (part.equals("latency")) {
-                page.heading("Latency");
-                Plots.percentiles(results).forEach(page::plot);
-              } else if (!part.equals("saturation")) {
-                page.heading("Failover after a " + part);
-                page.text(timeouts(results) + TIMELINE);
-                page.plot(Plots.timeline(results));
-              }
-            });
+        .forEach((part, results) -> {
+          if (part.equals("latency")) {
+            page.heading("Latency");
+            Plots.percentiles(results).forEach(page::plot);
+          } else if (!part.equals("saturation")) {
+            page.heading("Failover after a " + part);
+            page.text(timeouts(results) + TIMELINE);
+            page.plot(Plots.timeline(results));
+          }
+        });
   }
 
   /** A failover's length depends mostly on the timeouts, so they stand beside its plot. */
@@ -114,12 +113,11 @@ public final class HostsReport {
   private static List<String> setups(HostsResult result) {
     return result.parts().values().stream()
         .flatMap(part -> part.settings().entrySet().stream())
-        .map(
-            system ->
-                system.getValue().entrySet().stream()
-                    .filter(setting -> SETUP.contains(setting.getKey()))
-                    .map(setting -> setting.getKey() + " = " + setting.getValue())
-                    .collect(Collectors.joining("; ", Summary.titleOf(system.getKey()) + ": ", "")))
+        .map(system ->
+            system.getValue().entrySet().stream()
+                .filter(setting -> SETUP.contains(setting.getKey()))
+                .map(setting -> setting.getKey() + " = " + setting.getValue())
+                .collect(Collectors.joining("; ", Summary.titleOf(system.getKey()) + ": ", "")))
         .distinct()
         .toList();
   }
@@ -158,9 +156,8 @@ public final class HostsReport {
     page.lines("./hotpair " + result.command());
     result
         .parts()
-        .forEach(
-            (part, results) ->
-                page.details("All results and settings: " + part, HtmlReport.figures(results)));
+        .forEach((part, results) ->
+            page.details("All results and settings: " + part, HtmlReport.figures(results)));
     page.details(
         "The checks of hotpair doctor",
         result.checks().stream()

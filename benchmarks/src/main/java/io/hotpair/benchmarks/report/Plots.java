@@ -39,13 +39,12 @@ final class Plots {
   static List<Plot> of(BenchResult result) {
     List<Plot> plots = new ArrayList<>();
     byLoad(result)
-        .forEach(
-            (label, runs) -> {
-              plots.add(curves(label, runs));
-              plots.add(gaps(label, runs));
-              plots.add(aroundFirstFault(label, runs));
-              plots.add(overTime(label, runs));
-            });
+        .forEach((label, runs) -> {
+          plots.add(curves(label, runs));
+          plots.add(gaps(label, runs));
+          plots.add(aroundFirstFault(label, runs));
+          plots.add(overTime(label, runs));
+        });
     plots.add(steps(result));
     plots.add(stages(result));
     for (String figure : BARS) {
@@ -58,14 +57,13 @@ final class Plots {
   static List<Plot> percentiles(BenchResult result) {
     List<Plot> plots = new ArrayList<>();
     byLoad(result)
-        .forEach(
-            (label, runs) -> {
-              Plot plot =
-                  new Plot("Latency by percentile: " + label)
-                      .categories("xAxis", PERCENTILES.stream().map(Plots::nameOf).toList())
-                      .logAxis("yAxis", "µs");
-              plots.add(withLines(plot, runs, Summary::titleOf, Plots::atPercentiles));
-            });
+        .forEach((label, runs) -> {
+          Plot plot =
+              new Plot("Latency by percentile: " + label)
+                  .categories("xAxis", PERCENTILES.stream().map(Plots::nameOf).toList())
+                  .logAxis("yAxis", "µs");
+          plots.add(withLines(plot, runs, Summary::titleOf, Plots::atPercentiles));
+        });
     return plots;
   }
 
@@ -138,12 +136,11 @@ final class Plots {
   static List<double[]> medianCurve(List<RunResult> runs) {
     List<double[]> curve = new ArrayList<>();
     byPercentile(runs)
-        .forEach(
-            (percentile, values) -> {
-              if (percentile < WHOLE) {
-                curve.add(new double[] {WHOLE / (WHOLE - percentile), Latencies.median(values)});
-              }
-            });
+        .forEach((percentile, values) -> {
+          if (percentile < WHOLE) {
+            curve.add(new double[] {WHOLE / (WHOLE - percentile), Latencies.median(values)});
+          }
+        });
     return curve;
   }
 

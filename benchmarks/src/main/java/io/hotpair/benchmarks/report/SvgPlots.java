@@ -84,11 +84,10 @@ public record SvgPlots(BenchResult result, UnaryOperator<String> titles) {
     result.runs().stream()
         .filter(isShown)
         .collect(Collectors.groupingBy(RunResult::system, LinkedHashMap::new, Collectors.toList()))
-        .forEach(
-            (system, runs) ->
-                lines.put(
-                    titles.apply(system),
-                    points.apply(runs).stream().filter(point -> point[1] > 0).toList()));
+        .forEach((system, runs) ->
+            lines.put(
+                titles.apply(system),
+                points.apply(runs).stream().filter(point -> point[1] > 0).toList()));
     lines.values().removeIf(List::isEmpty);
     return lines;
   }

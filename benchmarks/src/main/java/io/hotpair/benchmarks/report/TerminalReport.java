@@ -24,12 +24,11 @@ public final class TerminalReport {
     StringBuilder text = new StringBuilder("./hotpair " + result.command() + "\n");
     text.append("Values are medians over the runs, with the range in parentheses.\n");
     tablesByLoad(result)
-        .forEach(
-            (load, table) ->
-                text.append("\nLoad: ")
-                    .append(load)
-                    .append('\n')
-                    .append(table.toString(Terminal.WIDTH)));
+        .forEach((load, table) ->
+            text.append("\nLoad: ")
+                .append(load)
+                .append('\n')
+                .append(table.toString(Terminal.WIDTH)));
     if (result.spreads().stream().anyMatch(s -> s.figure().startsWith(RunQueueLatency.NAME))) {
       text.append('\n').append(RunQueueLatency.MEANING);
     }

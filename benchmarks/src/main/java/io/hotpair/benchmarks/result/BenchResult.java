@@ -63,14 +63,13 @@ public record BenchResult(
     return spreads.stream()
         .filter(it -> it.figure().equals(RunResult.COMPILERS))
         .filter(it -> it.median() > RunResult.QUIET_COMPILERS)
-        .map(
-            it ->
-                String.format(
-                    Locale.ROOT,
-                    "Not warm: the JIT compilers took %.0f%% of a core for %s, %s. The result includes their effect. Raise --warm-up or --seconds.",
-                    it.median(),
-                    it.system(),
-                    it.label()))
+        .map(it ->
+            String.format(
+                Locale.ROOT,
+                "Not warm: the JIT compilers took %.0f%% of a core for %s, %s. The result includes their effect. Raise --warm-up or --seconds.",
+                it.median(),
+                it.system(),
+                it.label()))
         .toList();
   }
 
@@ -78,13 +77,12 @@ public record BenchResult(
   public List<String> cacheWarnings() {
     return spreads.stream()
         .filter(it -> it.figure().equals(RunResult.CACHES_FILLED) && it.median() < 100)
-        .map(
-            it ->
-                String.format(
-                    Locale.ROOT,
-                    "Not full: the answer caches of %s were at %.0f%%. Raise --warm-up.",
-                    it.system(),
-                    Math.floor(it.median())))
+        .map(it ->
+            String.format(
+                Locale.ROOT,
+                "Not full: the answer caches of %s were at %.0f%%. Raise --warm-up.",
+                it.system(),
+                Math.floor(it.median())))
         .toList();
   }
 
@@ -102,12 +100,11 @@ public record BenchResult(
     Map<List<String>, List<Double>> values = new LinkedHashMap<>();
     for (RunResult run : runs) {
       run.figures()
-          .forEach(
-              (figure, value) ->
-                  values
-                      .computeIfAbsent(
-                          List.of(run.system(), run.label(), figure), key -> new ArrayList<>())
-                      .add(value));
+          .forEach((figure, value) ->
+              values
+                  .computeIfAbsent(
+                      List.of(run.system(), run.label(), figure), key -> new ArrayList<>())
+                  .add(value));
     }
     List<Spread> spreads = new ArrayList<>();
     values.forEach((key, all) -> spreads.add(Spread.of(key.get(0), key.get(1), key.get(2), all)));

@@ -33,12 +33,10 @@ public final class Table {
   /** Returns the header, followed by the rows. */
   public List<List<String>> rows() {
     List<List<String>> rows = new ArrayList<>(List.of(List.copyOf(columns)));
-    cells.forEach(
-        (key, own) -> {
-          Stream<String> rest =
-              columns.stream().skip(key.size()).map(it -> own.getOrDefault(it, ""));
-          rows.add(Stream.concat(key.stream(), rest).toList());
-        });
+    cells.forEach((key, own) -> {
+      Stream<String> rest = columns.stream().skip(key.size()).map(it -> own.getOrDefault(it, ""));
+      rows.add(Stream.concat(key.stream(), rest).toList());
+    });
     return rows;
   }
 

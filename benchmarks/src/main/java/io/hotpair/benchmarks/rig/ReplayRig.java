@@ -72,10 +72,9 @@ public record ReplayRig(LoadOptions options, long rate) implements Rig {
    */
   private static List<String> withoutNodeOptions(List<String> command) {
     return command.stream()
-        .filter(
-            word ->
-                !(JavaCommand.OF_NODES.contains(word)
-                    && (word.startsWith("-Xmn") || word.contains("="))))
+        .filter(word ->
+            !(JavaCommand.OF_NODES.contains(word)
+                && (word.startsWith("-Xmn") || word.contains("="))))
         .toList();
   }
 

@@ -124,10 +124,8 @@ public record SaturationRig(
       for (; connected < sessions.get(load); connected++) {
         loop.connect(system::connect);
       }
-      fill.ifPresent(
-          it ->
-              it.run(
-                  loop::offered, () -> loop.run(inFlight, FILL_STEP_S), options.warmUpSeconds()));
+      fill.ifPresent(it ->
+          it.run(loop::offered, () -> loop.run(inFlight, FILL_STEP_S), options.warmUpSeconds()));
       long endNs =
           System.nanoTime() + (long) (options.warmUpSeconds() * TimeUnit.SECONDS.toNanos(1));
       JitActivity jit = JitActivity.ofClientAnd(system, loop::poll);

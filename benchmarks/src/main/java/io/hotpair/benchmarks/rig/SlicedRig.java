@@ -47,15 +47,13 @@ public record SlicedRig(SteadyRig rig, Slices slices) implements Rig {
       int load,
       int run,
       ResultCollector findings) {
-    contenders.forEach(
-        (contender, system) ->
-            runNamed(system, () -> turns.give(contender, () -> contender.warmUp(load))));
+    contenders.forEach((contender, system) ->
+        runNamed(system, () -> turns.give(contender, () -> contender.warmUp(load))));
     // Equal orders give the systems equal books, and make their snapshots coincide.
     long most = contenders.keySet().stream().mapToLong(Contender::sent).max().orElse(0);
     if (most > 0) {
-      contenders.forEach(
-          (contender, system) ->
-              runNamed(system, () -> turns.give(contender, () -> contender.sendUpTo(load, most))));
+      contenders.forEach((contender, system) ->
+          runNamed(system, () -> turns.give(contender, () -> contender.sendUpTo(load, most))));
     }
     BiConsumer<Contender, Runnable> give = slices.isShort() ? turns::giveBriefly : turns::give;
     for (int slice = 1 - slices.unmeasured(); slice <= slices.count(); slice++) {

@@ -51,21 +51,19 @@ record ThreadTimes(Map<Task, Long> runNs) {
   /** Returns the figures since an earlier reading. Of threads with one name, the busiest counts. */
   Map<String, Double> since(ThreadTimes before, long operations) {
     Map<String, Double> microsByName = new TreeMap<>();
-    runNs.forEach(
-        (task, ns) -> {
-          double micros = (ns - before.runNs.getOrDefault(task, 0L)) / NS_PER_US / operations;
-          microsByName.merge(task.name(), micros, Math::max);
-        });
+    runNs.forEach((task, ns) -> {
+      double micros = (ns - before.runNs.getOrDefault(task, 0L)) / NS_PER_US / operations;
+      microsByName.merge(task.name(), micros, Math::max);
+    });
     double busiest = microsByName.values().stream().reduce(0.0, Math::max);
     Map<String, Double> figures = new LinkedHashMap<>();
     figures.put("busiest thread µs/op", busiest);
     figures.put("implied answers/s (estimate)", busiest > 0 ? US_PER_S / busiest : 0);
-    microsByName.forEach(
-        (name, micros) -> {
-          if (micros >= LEAST_SHARE * busiest) {
-            figures.put("thread " + name + " µs/op", micros);
-          }
-        });
+    microsByName.forEach((name, micros) -> {
+      if (micros >= LEAST_SHARE * busiest) {
+        figures.put("thread " + name + " µs/op", micros);
+      }
+    });
     return figures;
   }
 }

@@ -68,16 +68,15 @@ final class Turns implements AutoCloseable {
   private void run(Contender contender, long wakingNs, Runnable work) {
     resume(contender);
     await(
-        worker.submit(
-            () -> {
-              poll(List.of(contender), wakingNs);
-              RunningSystem.await(
-                  "the return of all nodes after a pause",
-                  RECOVERY_TIMEOUT_S,
-                  contender.system()::isFullyRedundant,
-                  contender::poll);
-              work.run();
-            }),
+        worker.submit(() -> {
+          poll(List.of(contender), wakingNs);
+          RunningSystem.await(
+              "the return of all nodes after a pause",
+              RECOVERY_TIMEOUT_S,
+              contender.system()::isFullyRedundant,
+              contender::poll);
+          work.run();
+        }),
         contender.system().watchdogs());
     stop(contender);
   }

@@ -144,11 +144,10 @@ public final class AeronClusterNode {
         Stream.of(list.split(",", -1)).filter(core -> !core.isEmpty()).iterator();
     return work -> {
       int core = cores.hasNext() ? Integer.parseInt(cores.next()) : PinnedAgent.ANY_CORE;
-      return new Thread(
-          () -> {
-            PinnedAgent.pin(core);
-            work.run();
-          });
+      return new Thread(() -> {
+        PinnedAgent.pin(core);
+        work.run();
+      });
     };
   }
 

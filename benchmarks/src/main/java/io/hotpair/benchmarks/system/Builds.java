@@ -32,10 +32,9 @@ public final class Builds {
    */
   public static List<Path> at(Path home) {
     return find(home)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    home + " has no jars. Name an unpacked Hotpair archive, or a built checkout"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                home + " has no jars. Name an unpacked Hotpair archive, or a built checkout"));
   }
 
   /** Like {@link #at}, but the result is empty if there are no jars. */

@@ -61,9 +61,8 @@ final class FuturesTarget implements LoadTarget {
     var unused =
         client
             .submit(operation, TIMEOUT)
-            .whenComplete(
-                (response, failure) ->
-                    completions.add(new Completion(number, System.nanoTime(), failure)));
+            .whenComplete((response, failure) ->
+                completions.add(new Completion(number, System.nanoTime(), failure)));
     return number;
   }
 

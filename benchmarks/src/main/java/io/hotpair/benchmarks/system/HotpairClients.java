@@ -64,9 +64,8 @@ public final class HotpairClients implements Clients {
         new FollowerContext()
             .settings(onOneThread(settings))
             .streamName(Recipients.STREAM)
-            .listener(
-                output ->
-                    recipients.toSubscriber(output.buffer(), output.offset(), output.length()));
+            .listener(output ->
+                recipients.toSubscriber(output.buffer(), output.offset(), output.length()));
     LoadTarget client = new HotpairTarget(owner, sink);
     StreamFollower subscriber = null;
     try {

@@ -30,16 +30,15 @@ class PublishedResultsTest {
   void shouldFindEveryRowInTheStoredResults() {
     Map<Section, SectionResult> results =
         new ResultStore(HOME.resolve("docs/results")).read(EnumSet.allOf(Section.class));
-    results.forEach(
-        (section, result) -> {
-          BenchResult bench = result.bench();
-          boolean isComplete = result.failure().isEmpty() && result.profile() != Profile.SMOKE;
-          for (Row row : SectionLayout.of(section).rows()) {
-            assertTrue(
-                !isComplete
-                    || bench.spreads().stream().anyMatch(it -> it.figure().equals(row.figure())),
-                section + " has no figure '" + row.figure() + "'");
-          }
-        });
+    results.forEach((section, result) -> {
+      BenchResult bench = result.bench();
+      boolean isComplete = result.failure().isEmpty() && result.profile() != Profile.SMOKE;
+      for (Row row : SectionLayout.of(section).rows()) {
+        assertTrue(
+            !isComplete
+                || bench.spreads().stream().anyMatch(it -> it.figure().equals(row.figure())),
+            section + " has no figure '" + row.figure() + "'");
+      }
+    });
   }
 }

@@ -314,12 +314,11 @@ class HostsIT {
             "--host a,b,c --dir /usr", "a: cannot create a directory in '/usr'",
             "--host a,b,c --java-home jdk", "a: ./jdk/bin/java does not exist",
             "--host a,b,a", "a and a both have the address ");
-    errors.forEach(
-        (options, error) -> {
-          String output = bench(options).expect(1);
-          assertTrue(output.contains("\nhotpair: " + error), output);
-          assertEquals(before, state());
-        });
+    errors.forEach((options, error) -> {
+      String output = bench(options).expect(1);
+      assertTrue(output.contains("\nhotpair: " + error), output);
+      assertEquals(before, state());
+    });
     String output = bench("--host a,b,refusing").expect(1);
     assertFalse(output.contains("Copying"), output);
     assertFalse(Files.exists(report));

@@ -175,10 +175,8 @@ final class SshHosts implements AutoCloseable {
   /** Returns the names in all directories of a machine that the user can write. */
   List<String> files(String name) {
     return WRITABLE.stream()
-        .flatMap(
-            place ->
-                TestFiles.list(root(name).resolve(place))
-                    .map(file -> place + "/" + file.getFileName()))
+        .flatMap(place ->
+            TestFiles.list(root(name).resolve(place)).map(file -> place + "/" + file.getFileName()))
         .sorted()
         .toList();
   }

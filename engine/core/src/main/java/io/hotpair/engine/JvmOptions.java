@@ -121,18 +121,16 @@ public final class JvmOptions {
   /** Explains how to add the options, given where this class was loaded from. */
   static String remedy(CodeSource source, boolean isModulePath) {
     return classPathOf(source)
-        .map(
-            path ->
-                "Write them to a file with: java -cp '"
-                    + path.toString().replace("'", "'\\''")
-                    + "' "
-                    + JvmOptions.class.getName()
-                    + (isModulePath ? " " + MODULE_PATH : "")
-                    + " >java-options. Then start the JVM with: java @java-options ...")
-        .orElseGet(
-            () ->
-                "Add them to the java command, before -jar, or to JDK_JAVA_OPTIONS: "
-                    + String.join(" ", optionsIn(isModulePath ? textForModules() : text())));
+        .map(path ->
+            "Write them to a file with: java -cp '"
+                + path.toString().replace("'", "'\\''")
+                + "' "
+                + JvmOptions.class.getName()
+                + (isModulePath ? " " + MODULE_PATH : "")
+                + " >java-options. Then start the JVM with: java @java-options ...")
+        .orElseGet(() ->
+            "Add them to the java command, before -jar, or to JDK_JAVA_OPTIONS: "
+                + String.join(" ", optionsIn(isModulePath ? textForModules() : text())));
   }
 
   /** Returns nothing if no class path can name the source, such as a jar within a fat jar. */

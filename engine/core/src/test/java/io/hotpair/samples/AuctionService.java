@@ -56,10 +56,9 @@ public final class AuctionService implements ReplicatedService {
 
   @Override
   public void readSnapshot(SnapshotInput input) {
-    input.poll(
-        (DirectBuffer buffer, int offset, int length) -> {
-          bestBidder = buffer.getLong(offset);
-          bestPrice = buffer.getLong(offset + Long.BYTES);
-        });
+    input.poll((DirectBuffer buffer, int offset, int length) -> {
+      bestBidder = buffer.getLong(offset);
+      bestPrice = buffer.getLong(offset + Long.BYTES);
+    });
   }
 }

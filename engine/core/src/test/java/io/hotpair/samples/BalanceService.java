@@ -69,12 +69,11 @@ public class BalanceService implements ReplicatedService {
 
   @Override
   public void writeSnapshot(SnapshotOutput output) {
-    balances.forEach(
-        (account, balance) -> {
-          frame.putLong(0, account);
-          frame.putLong(Long.BYTES, balance);
-          output.frame(frame, 0, PAIR_LENGTH);
-        });
+    balances.forEach((account, balance) -> {
+      frame.putLong(0, account);
+      frame.putLong(Long.BYTES, balance);
+      output.frame(frame, 0, PAIR_LENGTH);
+    });
   }
 
   @Override

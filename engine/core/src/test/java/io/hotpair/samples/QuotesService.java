@@ -69,13 +69,12 @@ public final class QuotesService implements ReplicatedService {
 
   @Override
   public void writeSnapshot(SnapshotOutput output) {
-    quotes.forEach(
-        (sessionId, quote) -> {
-          frame.putLong(0, sessionId);
-          frame.putLong(Long.BYTES, quote.price());
-          frame.putLong(2 * Long.BYTES, quote.size());
-          output.frame(frame, 0, WITH_SIZE);
-        });
+    quotes.forEach((sessionId, quote) -> {
+      frame.putLong(0, sessionId);
+      frame.putLong(Long.BYTES, quote.price());
+      frame.putLong(2 * Long.BYTES, quote.size());
+      output.frame(frame, 0, WITH_SIZE);
+    });
   }
 
   @Override

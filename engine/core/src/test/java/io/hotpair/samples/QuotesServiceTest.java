@@ -51,29 +51,27 @@ class QuotesServiceTest implements ServiceContext {
 
   private static Deque<long[]> snapshot(QuotesService of) {
     Deque<long[]> frames = new ArrayDeque<>();
-    of.writeSnapshot(
-        (buffer, offset, length) -> {
-          long[] frame = new long[length / Long.BYTES];
-          Arrays.setAll(frame, i -> buffer.getLong(offset + i * Long.BYTES));
-          frames.add(frame);
-        });
+    of.writeSnapshot((buffer, offset, length) -> {
+      long[] frame = new long[length / Long.BYTES];
+      Arrays.setAll(frame, i -> buffer.getLong(offset + i * Long.BYTES));
+      frames.add(frame);
+    });
     return frames;
   }
 
   private static void restore(QuotesService to, Deque<long[]> frames) {
-    to.readSnapshot(
-        (SnapshotOutput handler) -> {
-          long[] frame = frames.poll();
-          if (frame == null) {
-            return false;
-          }
-          UnsafeBuffer buffer = new UnsafeBuffer(new byte[frame.length * Long.BYTES]);
-          for (int i = 0; i < frame.length; i++) {
-            buffer.putLong(i * Long.BYTES, frame[i]);
-          }
-          handler.frame(buffer, 0, buffer.capacity());
-          return true;
-        });
+    to.readSnapshot((SnapshotOutput handler) -> {
+      long[] frame = frames.poll();
+      if (frame == null) {
+        return false;
+      }
+      UnsafeBuffer buffer = new UnsafeBuffer(new byte[frame.length * Long.BYTES]);
+      for (int i = 0; i < frame.length; i++) {
+        buffer.putLong(i * Long.BYTES, frame[i]);
+      }
+      handler.frame(buffer, 0, buffer.capacity());
+      return true;
+    });
   }
 
   private static List<String> text(Deque<long[]> frames) {

@@ -29,14 +29,13 @@ final class RecordingGateway {
   CompletableFuture<Response> submitOnce(String requestId, byte[] operation) {
     return client
         .submit(operation, TIMEOUT, (generation, number) -> record(requestId, generation, number))
-        .exceptionallyCompose(
-            failure -> {
-              if (!(failure.getCause() instanceof DuplicateRequest)) {
-                return CompletableFuture.failedFuture(failure);
-              }
-              Entry first = requests.get(requestId);
-              return client.outcome(first.generation(), first.clientSequence(), TIMEOUT);
-            });
+        .exceptionallyCompose(failure -> {
+          if (!(failure.getCause() instanceof DuplicateRequest)) {
+            return CompletableFuture.failedFuture(failure);
+          }
+          Entry first = requests.get(requestId);
+          return client.outcome(first.generation(), first.clientSequence(), TIMEOUT);
+        });
   }
 
   private void record(String requestId, long generation, long number) throws DuplicateRequest {

@@ -64,11 +64,8 @@ final class PlainCode extends ArchCondition<JavaClass> {
         .filter(use -> !isAllowed(use.getTargetClass().getBaseComponentType()))
         .forEach(use -> events.add(SimpleConditionEvent.violated(use, use.getDescription())));
     type.getAccessesFromSelf().stream()
-        .filter(
-            use ->
-                use.getTarget()
-                    .getFullName()
-                    .matches("java.lang.(System.(?!arraycopy)|Math.random).*"))
+        .filter(use ->
+            use.getTarget().getFullName().matches("java.lang.(System.(?!arraycopy)|Math.random).*"))
         .forEach(use -> events.add(SimpleConditionEvent.violated(use, use.getDescription())));
   }
 

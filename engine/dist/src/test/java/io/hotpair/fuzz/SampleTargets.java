@@ -124,14 +124,13 @@ public final class SampleTargets {
     state.writeSnapshot(
         (buffer, offset, length) -> frames.add(Target.copy(buffer, offset, length)));
     ReplicatedState restored = newState(services.get());
-    restored.readSnapshot(
-        handler -> {
-          byte[] frame = frames.poll();
-          if (frame != null) {
-            handler.frame(new UnsafeBuffer(frame), 0, frame.length);
-          }
-          return frame != null;
-        });
+    restored.readSnapshot(handler -> {
+      byte[] frame = frames.poll();
+      if (frame != null) {
+        handler.frame(new UnsafeBuffer(frame), 0, frame.length);
+      }
+      return frame != null;
+    });
     if (restored.digest() != state.digest()) {
       throw new AssertionError("the snapshot restores a different state");
     }

@@ -73,10 +73,9 @@ final class Kubelet implements AutoCloseable {
         object
             .at("/status/conditions")
             .valueStream()
-            .anyMatch(
-                each ->
-                    each.get("type").asText().equals("Ready")
-                        && each.get("status").asText().equals("True"));
+            .anyMatch(each ->
+                each.get("type").asText().equals("Ready")
+                    && each.get("status").asText().equals("True"));
     boolean isReady = pod(name).isReady();
     if (isReady != wasReady) {
       report(name, isReady);

@@ -54,17 +54,16 @@ final class Callers implements AutoCloseable {
     for (int i = 0; i < THREADS; i++) {
       String account = account(i);
       var unused =
-          results.submit(
-              () -> {
-                for (int request = first; request < first + REQUESTS_IN_A_ROUND; request++) {
-                  order(gateways, account, request);
-                  if (acknowledged.incrementAndGet() == FAULT_AFTER) {
-                    fault.inject();
-                  }
-                }
-                order(gateways, account, first);
-                return null;
-              });
+          results.submit(() -> {
+            for (int request = first; request < first + REQUESTS_IN_A_ROUND; request++) {
+              order(gateways, account, request);
+              if (acknowledged.incrementAndGet() == FAULT_AFTER) {
+                fault.inject();
+              }
+            }
+            order(gateways, account, first);
+            return null;
+          });
     }
     for (int i = 0; i < THREADS; i++) {
       results.take().get();

@@ -26,12 +26,11 @@ public final class ReplaySample {
             .directory(directory)
             .service(book)
             .toSequence(sequence)
-            .listener(
-                (operation, answer, length) -> {
-                  text.append(operation.sequence()).append(' ');
-                  codec.describeAnswer(answer, 0, length, text);
-                  text.append('\n');
-                });
+            .listener((operation, answer, length) -> {
+              text.append(operation.sequence()).append(' ');
+              codec.describeAnswer(answer, 0, length, text);
+              text.append('\n');
+            });
     try (JournalReplay replay = JournalReplay.open(context)) {
       replay.run();
       book.view()

@@ -177,12 +177,11 @@ final class FixSnapshot {
   }
 
   private void writeIds(Map<String, FixOrder> ids, SnapshotOutput out) {
-    ids.forEach(
-        (id, order) -> {
-          longs(order.id);
-          text(id);
-          end(out);
-        });
+    ids.forEach((id, order) -> {
+      longs(order.id);
+      text(id);
+      end(out);
+    });
   }
 
   private void longs(long... values) {

@@ -58,25 +58,24 @@ final class CuttingProxy implements AutoCloseable {
   }
 
   private void forward(Socket from, Socket to, long limit) {
-    start(
-        () -> {
-          byte[] bytes = new byte[4096];
-          try (from;
-              to) {
-            to.setTcpNoDelay(true);
-            long left = limit;
-            for (int count; (count = from.getInputStream().read(bytes)) > 0; left -= count) {
-              if (count > left && isCutting) {
-                to.getOutputStream().write(bytes, 0, (int) left);
-                cuts.incrementAndGet();
-                return;
-              }
-              to.getOutputStream().write(bytes, 0, count);
-            }
-          } catch (IOException e) {
-            // The other direction has ended the connection.
+    start(() -> {
+      byte[] bytes = new byte[4096];
+      try (from;
+          to) {
+        to.setTcpNoDelay(true);
+        long left = limit;
+        for (int count; (count = from.getInputStream().read(bytes)) > 0; left -= count) {
+          if (count > left && isCutting) {
+            to.getOutputStream().write(bytes, 0, (int) left);
+            cuts.incrementAndGet();
+            return;
           }
-        });
+          to.getOutputStream().write(bytes, 0, count);
+        }
+      } catch (IOException e) {
+        // The other direction has ended the connection.
+      }
+    });
   }
 
   @Override

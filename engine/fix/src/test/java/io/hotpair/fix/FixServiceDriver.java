@@ -171,12 +171,11 @@ final class FixServiceDriver implements AnswerOutput {
   /** Returns a hash of the bytes of the service's snapshot. */
   int snapshotHash() {
     int[] hash = {0};
-    service.writeSnapshot(
-        (buffer, offset, length) -> {
-          byte[] frame = new byte[length];
-          buffer.getBytes(offset, frame);
-          hash[0] = 31 * hash[0] + Arrays.hashCode(frame);
-        });
+    service.writeSnapshot((buffer, offset, length) -> {
+      byte[] frame = new byte[length];
+      buffer.getBytes(offset, frame);
+      hash[0] = 31 * hash[0] + Arrays.hashCode(frame);
+    });
     return hash[0];
   }
 
@@ -188,21 +187,19 @@ final class FixServiceDriver implements AnswerOutput {
   /** Replaces another driver's state with a snapshot, whose frames the caller may change. */
   FixServiceDriver restoredInto(FixServiceDriver restored, Consumer<byte[]> onFrame) {
     ArrayDeque<byte[]> frames = new ArrayDeque<>();
-    state.writeSnapshot(
-        (buffer, offset, length) -> {
-          byte[] frame = new byte[length];
-          buffer.getBytes(offset, frame);
-          onFrame.accept(frame);
-          frames.add(frame);
-        });
-    restored.state.readSnapshot(
-        handler -> {
-          byte[] frame = frames.poll();
-          if (frame != null) {
-            handler.frame(new UnsafeBuffer(frame), 0, frame.length);
-          }
-          return frame != null;
-        });
+    state.writeSnapshot((buffer, offset, length) -> {
+      byte[] frame = new byte[length];
+      buffer.getBytes(offset, frame);
+      onFrame.accept(frame);
+      frames.add(frame);
+    });
+    restored.state.readSnapshot(handler -> {
+      byte[] frame = frames.poll();
+      if (frame != null) {
+        handler.frame(new UnsafeBuffer(frame), 0, frame.length);
+      }
+      return frame != null;
+    });
     restored.sequence = sequence;
     restored.startNs = startNs;
     restored.version = version;

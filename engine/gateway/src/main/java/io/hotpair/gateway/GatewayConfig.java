@@ -100,12 +100,11 @@ record GatewayConfig(
       Setting setting, Stream<UserTarget> targets, List<String> warnings) {
     targets
         .filter(UserTarget::isImpossibleStream)
-        .map(
-            target ->
-                setting.key()
-                    + " has '"
-                    + target.value()
-                    + "', which is not a stream's name. Is a comma missing?")
+        .map(target ->
+            setting.key()
+                + " has '"
+                + target.value()
+                + "', which is not a stream's name. Is a comma missing?")
         .forEach(warnings::add);
   }
 

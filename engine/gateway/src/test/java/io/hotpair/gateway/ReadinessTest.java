@@ -50,11 +50,10 @@ class ReadinessTest extends GatewayFixture {
     gateway.awaitReady();
     assertEquals(0, sessions.get());
 
-    gateway.whileFrozen(
-        () -> {
-          gateway.advance(Readiness.HANG_NS + 1);
-          assertContains(gateway.whyNotReady(), "thread has been stalled");
-        });
+    gateway.whileFrozen(() -> {
+      gateway.advance(Readiness.HANG_NS + 1);
+      assertContains(gateway.whyNotReady(), "thread has been stalled");
+    });
     gateway.awaitReady();
   }
 

@@ -67,11 +67,9 @@ final class TestNode implements AutoCloseable {
                 .failureHandler(error -> failure = error),
             services,
             fault -> restoreFault = fault);
-    running.watchReads(
-        read ->
-            outsideRead.compareAndSet(
-                null,
-                new AssertionError("the service " + read + ". Check the length before reading")));
+    running.watchReads(read ->
+        outsideRead.compareAndSet(
+            null, new AssertionError("the service " + read + ". Check the length before reading")));
   }
 
   boolean isRunning() {

@@ -72,11 +72,10 @@ final class TestWatchdog implements AutoCloseable {
 
   /** Starts or stops dropping the packets that arrive on a port. */
   void cut(boolean isCut, int port) {
-    process.call(
-        () -> {
-          process.driver().cut(port, isCut);
-          return null;
-        });
+    process.call(() -> {
+      process.driver().cut(port, isCut);
+      return null;
+    });
   }
 
   @Override

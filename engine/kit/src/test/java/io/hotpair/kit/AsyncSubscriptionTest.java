@@ -112,14 +112,13 @@ class AsyncSubscriptionTest implements OutputListener {
       AtomicInteger calls = new AtomicInteger();
       client.subscribe(
           ofOwner()
-              .listener(
-                  output -> {
-                    if (calls.incrementAndGet() % 3 == 0) {
-                      throw new IllegalStateException("busy");
-                    }
-                    submit(client, output.number() < 6 ? 1 : 0);
-                    onOutput(output);
-                  }));
+              .listener(output -> {
+                if (calls.incrementAndGet() % 3 == 0) {
+                  throw new IllegalStateException("busy");
+                }
+                submit(client, output.number() < 6 ? 1 : 0);
+                onOutput(output);
+              }));
       submit(client, 1);
       expect(1, 6);
       assertEquals(2, errors.stream().filter(error -> "busy".equals(error.getMessage())).count());

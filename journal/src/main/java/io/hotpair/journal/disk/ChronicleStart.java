@@ -49,12 +49,11 @@ public final class ChronicleStart {
     System.getProperties().putIfAbsent("chronicle.analytics.disable", "true");
     System.getProperties().putIfAbsent("chronicle.announcer.disable", "true");
     List<String> added = new ArrayList<>();
-    WHILE_STARTING.forEach(
-        (key, value) -> {
-          if (System.getProperties().putIfAbsent(key, value) == null) {
-            added.add(key);
-          }
-        });
+    WHILE_STARTING.forEach((key, value) -> {
+      if (System.getProperties().putIfAbsent(key, value) == null) {
+        added.add(key);
+      }
+    });
     try {
       boolean hadHook = PriorityHook.getRegisteredHook() != null;
       for (Class<?> type :

@@ -104,14 +104,13 @@ final class HeldSegments implements AutoCloseable {
     List<SegmentId> all = map.effective();
     Set<SegmentId> kept = Set.copyOf(all);
     long oldest = all.size() > limit ? all.get(all.size() - limit).ordinal() : 0;
-    held.forEach(
-        (id, segment) -> {
-          // A segment is held before it enters the map.
-          boolean hasLeft = id.ordinal() < map.lastOrdinal() && !kept.contains(id);
-          if (hasLeft || (id.ordinal() < oldest && !segment.lacksFile())) {
-            CloseHelper.close(take(id));
-          }
-        });
+    held.forEach((id, segment) -> {
+      // A segment is held before it enters the map.
+      boolean hasLeft = id.ordinal() < map.lastOrdinal() && !kept.contains(id);
+      if (hasLeft || (id.ordinal() < oldest && !segment.lacksFile())) {
+        CloseHelper.close(take(id));
+      }
+    });
   }
 
   @Override

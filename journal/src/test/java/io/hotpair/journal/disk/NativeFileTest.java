@@ -61,13 +61,12 @@ class NativeFileTest {
     AtomicBoolean isOver = new AtomicBoolean();
     AtomicInteger signals = new AtomicInteger();
     CompletableFuture<Void> profiler =
-        CompletableFuture.runAsync(
-            () -> {
-              while (!isOver.get()) {
-                libc("pthread_kill").invokeInt(new Object[] {thread, windowChanged});
-                signals.incrementAndGet();
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          while (!isOver.get()) {
+            libc("pthread_kill").invokeInt(new Object[] {thread, windowChanged});
+            signals.incrementAndGet();
+          }
+        });
     try {
       for (int i = 0; i < 50 || (signals.get() < 1_000 && !profiler.isDone()); i++) {
         try (NativeFile file = NativeFile.open(path)) {

@@ -111,13 +111,12 @@ class JournalScanTest {
       fixture.append(journal, 1, 100, 10);
       CountDownLatch begun = new CountDownLatch(1);
       Thread writer =
-          new Thread(
-              () -> {
-                for (int i = 10; i < records; i++) {
-                  fixture.append(journal, 1 + i / 10_000, 100);
-                  begun.countDown();
-                }
-              });
+          new Thread(() -> {
+            for (int i = 10; i < records; i++) {
+              fixture.append(journal, 1 + i / 10_000, 100);
+              begun.countDown();
+            }
+          });
       writer.start();
       begun.await();
       long last = 0;

@@ -267,22 +267,21 @@ class ChronicleJournalTest {
     try (ChronicleJournal journal = open();
         JournalCursor cursor = journal.cursor(1)) {
       CompletableFuture<Long> reader =
-          CompletableFuture.supplyAsync(
-              () -> {
-                RecordFlyweight record = new RecordFlyweight();
-                long seen = 0;
-                while (seen < count) {
-                  // Every record up to lastSequence() must be readable.
-                  long last = journal.lastSequence();
-                  while (seen < last) {
-                    assertTrue(cursor.next());
-                    record.wrap(cursor.buffer(), cursor.offset(), cursor.length());
-                    assertEquals(++seen, record.sequence());
-                  }
-                  Thread.onSpinWait();
-                }
-                return seen;
-              });
+          CompletableFuture.supplyAsync(() -> {
+            RecordFlyweight record = new RecordFlyweight();
+            long seen = 0;
+            while (seen < count) {
+              // Every record up to lastSequence() must be readable.
+              long last = journal.lastSequence();
+              while (seen < last) {
+                assertTrue(cursor.next());
+                record.wrap(cursor.buffer(), cursor.offset(), cursor.length());
+                assertEquals(++seen, record.sequence());
+              }
+              Thread.onSpinWait();
+            }
+            return seen;
+          });
       fixture.append(journal, 1, 100, count);
       assertEquals(count, reader.get(20, TimeUnit.SECONDS));
     }
@@ -295,13 +294,12 @@ class ChronicleJournalTest {
       PageToucher toucher = journal.pageToucher();
       AtomicLong turns = new AtomicLong();
       CompletableFuture<Void> touching =
-          CompletableFuture.runAsync(
-              () -> {
-                while (journal.lastSequence() < count) {
-                  toucher.doWork();
-                  turns.incrementAndGet();
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            while (journal.lastSequence() < count) {
+              toucher.doWork();
+              turns.incrementAndGet();
+            }
+          });
       while (journal.lastSequence() < count) {
         fixture.append(journal, 1, 100, 500);
         if (journal.lastSequence() == count / 2) {

@@ -305,17 +305,16 @@ class DeletedSegmentsTest {
     AtomicBoolean isDone = new AtomicBoolean();
     ExecutorService threads = Executors.newCachedThreadPool();
     Future<?> rewriting =
-        threads.submit(
-            () -> {
-              while (!isDone.get()) {
-                try {
-                  journal.rewriteDeleted();
-                } catch (IOException | UncheckedIOException | JournalException e) {
-                  // The cleaner has struck half-way. The next check starts over.
-                }
-                journal.maintain();
-              }
-            });
+        threads.submit(() -> {
+          while (!isDone.get()) {
+            try {
+              journal.rewriteDeleted();
+            } catch (IOException | UncheckedIOException | JournalException e) {
+              // The cleaner has struck half-way. The next check starts over.
+            }
+            journal.maintain();
+          }
+        });
     try {
       for (int round = 0; round < 20; round++) {
         String pattern = deletions().get(1 + round % 3);

@@ -69,15 +69,14 @@ class JournalRaceTest {
       appendAnything(segments, epochs, 1, 10);
       long[] last = {10};
       long forced =
-          segments.forceAppended(
-              () -> {
-                long before = last[0];
-                if (before == 10) {
-                  last[0] = 6;
-                  truncateAndAppend(segments, epochs);
-                }
-                return before;
-              });
+          segments.forceAppended(() -> {
+            long before = last[0];
+            if (before == 10) {
+              last[0] = 6;
+              truncateAndAppend(segments, epochs);
+            }
+            return before;
+          });
       assertEquals(6, forced);
       assertEquals(6, segments.map().last().firstSequence());
       assertEquals(6, ForcedMark.read(last(segments)));

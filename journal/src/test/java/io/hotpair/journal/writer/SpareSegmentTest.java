@@ -187,12 +187,11 @@ class SpareSegmentTest {
       ChronicleJournal journal = open();
       fixture.append(journal, round + 1, 10, 10);
       CompletableFuture<Void> maintenance =
-          CompletableFuture.runAsync(
-              () -> {
-                while (!isClosed.get()) {
-                  journal.maintain();
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            while (!isClosed.get()) {
+              journal.maintain();
+            }
+          });
       fixture.append(journal, round + 1, 10, round % 20);
       journal.close();
       isClosed.set(true);

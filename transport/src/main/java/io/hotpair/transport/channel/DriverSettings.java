@@ -274,11 +274,10 @@ public final class DriverSettings {
         .nakMulticastMaxBackoffNs(NAK_DELAY_NS)
         .retransmitUnicastDelayNs(RETRANSMIT_DELAY_NS)
         .retransmitUnicastLingerNs(RETRANSMIT_LINGER_NS)
-        .multicastFlowControlSupplier(
-            (channel, streamId, id) ->
-                streamId == StreamKind.CONTROL.streamId()
-                    ? new ControlFlow()
-                    : new MaxMulticastFlowControl())
+        .multicastFlowControlSupplier((channel, streamId, id) ->
+            streamId == StreamKind.CONTROL.streamId()
+                ? new ControlFlow()
+                : new MaxMulticastFlowControl())
         .socketRcvbufLength(receiveBuffer)
         .socketSndbufLength(sendBuffer)
         .initialWindowLength(Math.min(RECEIVER_WINDOW_LENGTH, receiveBuffer))

@@ -65,12 +65,11 @@ public final class LocalAddresses {
     if (isSubnet(configured)) {
       return inSubnet(configured)
           .map(InetAddress::getHostAddress)
-          .orElseThrow(
-              () ->
-                  new TransportException(
-                      "this host has no address in "
-                          + configured
-                          + ". Set hotpair.interface to one of its addresses or subnets"));
+          .orElseThrow(() ->
+              new TransportException(
+                  "this host has no address in "
+                      + configured
+                      + ". Set hotpair.interface to one of its addresses or subnets"));
     }
     if (topology.mode() != Topology.Mode.UNICAST || !configured.equals(LOOPBACK)) {
       return configured;
@@ -109,10 +108,9 @@ public final class LocalAddresses {
         if (device.isUp()) { // as in Aeron's choice for multicast
           return device
               .inetAddresses()
-              .filter(
-                  own ->
-                      NetworkUtil.isMatchWithPrefix(
-                          own.getAddress(), network.getAddress(), prefixLength))
+              .filter(own ->
+                  NetworkUtil.isMatchWithPrefix(
+                      own.getAddress(), network.getAddress(), prefixLength))
               .findFirst();
         }
       }

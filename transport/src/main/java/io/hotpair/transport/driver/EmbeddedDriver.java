@@ -122,13 +122,11 @@ final class EmbeddedDriver implements AutoCloseable {
             .congestControlSupplier(images)
             .errorHandler(error -> StreamTrouble.report(context.errorHandler, error))
             .nameResolver(names)
-            .receiveChannelEndpointSupplier(
-                (channel, dispatcher, status, settings) ->
-                    new ReceiveEndpoint(channel, dispatcher, status, settings, policy, sockets))
-            .sendChannelEndpointSupplier(
-                (channel, status, settings) ->
-                    new SendEndpoint(
-                        channel, status, settings, senders, sockets, bursts, warnings, interfaces))
+            .receiveChannelEndpointSupplier((channel, dispatcher, status, settings) ->
+                new ReceiveEndpoint(channel, dispatcher, status, settings, policy, sockets))
+            .sendChannelEndpointSupplier((channel, status, settings) ->
+                new SendEndpoint(
+                    channel, status, settings, senders, sockets, bursts, warnings, interfaces))
             .threadingMode(context.threadingMode)
             .conductorIdleStrategy(context.idleStrategy.get())
             .senderIdleStrategy(context.idleStrategy.get())

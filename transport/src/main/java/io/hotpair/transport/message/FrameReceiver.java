@@ -20,11 +20,10 @@ public final class FrameReceiver {
 
   /** Creates a receiver for the control stream. */
   public static FrameReceiver of(ControlAdapter adapter) {
-    return new FrameReceiver(
-        (buffer, offset, length, header) -> {
-          adapter.onFragment(buffer, offset, length, header);
-          return Action.CONTINUE;
-        });
+    return new FrameReceiver((buffer, offset, length, header) -> {
+      adapter.onFragment(buffer, offset, length, header);
+      return Action.CONTINUE;
+    });
   }
 
   /** Creates a receiver for the record, catch-up, ingress or answer stream. */

@@ -72,9 +72,8 @@ class ClockStepTest {
   @Test
   void shouldKeepRunningWithTheEmbeddedDriver() {
     MediaDriverContext context = context();
-    context.driverAdjustment(
-        driver ->
-            driver.epochClock(driver.epochClock() == null ? systemClock : driver.epochClock()));
+    context.driverAdjustment(driver ->
+        driver.epochClock(driver.epochClock() == null ? systemClock : driver.epochClock()));
     context.clientAdjustment =
         client ->
             client.epochClock(client.epochClock() == null ? systemClock : client.epochClock());

@@ -45,12 +45,11 @@ final class ProcessLockTest {
         List<Future<?>> all = new ArrayList<>();
         for (int i = 0; i < THREADS; i++) {
           all.add(
-              threads.submit(
-                  () -> {
-                    together.await();
-                    ProcessLock.removeIfFree(file, removals::incrementAndGet);
-                    return null;
-                  }));
+              threads.submit(() -> {
+                together.await();
+                ProcessLock.removeIfFree(file, removals::incrementAndGet);
+                return null;
+              }));
         }
         for (Future<?> one : all) {
           one.get();

@@ -39,14 +39,13 @@ class SteadyInvokerTest {
   void shouldKeepRunningAfterAnInterruptInsideADutyCycle() {
     AtomicInteger cycles = new AtomicInteger();
     SteadyInvoker invoker =
-        invokerOf(
-            () -> {
-              Thread.currentThread().interrupt();
-              if (cycles.incrementAndGet() == 2) {
-                throw new ClosedByInterruptException();
-              }
-              return 0;
-            });
+        invokerOf(() -> {
+          Thread.currentThread().interrupt();
+          if (cycles.incrementAndGet() == 2) {
+            throw new ClosedByInterruptException();
+          }
+          return 0;
+        });
     for (int i = 0; i < 3; i++) {
       invoker.invoke();
     }
@@ -61,12 +60,11 @@ class SteadyInvokerTest {
     AtomicInteger entered = new AtomicInteger();
     Semaphore exits = new Semaphore(0);
     SteadyInvoker invoker =
-        invokerOf(
-            () -> {
-              entered.incrementAndGet();
-              exits.acquire();
-              return 0;
-            });
+        invokerOf(() -> {
+          entered.incrementAndGet();
+          exits.acquire();
+          return 0;
+        });
     List<Thread> threads = List.of(new Thread(invoker::invoke), new Thread(invoker::invoke));
     threads.forEach(Thread::start);
     Await.await(

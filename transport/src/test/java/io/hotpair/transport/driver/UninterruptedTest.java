@@ -17,11 +17,10 @@ class UninterruptedTest {
             .errorHandler(error -> threads.add(Thread.currentThread()))
             .errorHandler;
 
-    Uninterrupted.call(
-        () -> {
-          handler.onError(new IllegalStateException());
-          return 0;
-        });
+    Uninterrupted.call(() -> {
+      handler.onError(new IllegalStateException());
+      return 0;
+    });
 
     assertEquals(List.of(Thread.currentThread()), threads);
   }

@@ -61,14 +61,12 @@ public final class FrameSamples {
   public static Map<String, byte[]> ofVersion(int version) {
     Map<String, byte[]> older = new LinkedHashMap<>();
     all()
-        .forEach(
-            (name, frame) -> {
-              ReleasedLayout layout =
-                  ReleasedLayout.of(version, new UnsafeBuffer(frame).getShort(2));
-              if (layout != null) {
-                older.put(name, downgrade(frame, layout, version));
-              }
-            });
+        .forEach((name, frame) -> {
+          ReleasedLayout layout = ReleasedLayout.of(version, new UnsafeBuffer(frame).getShort(2));
+          if (layout != null) {
+            older.put(name, downgrade(frame, layout, version));
+          }
+        });
     return older;
   }
 

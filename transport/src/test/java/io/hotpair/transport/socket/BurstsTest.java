@@ -237,10 +237,8 @@ class BurstsTest {
     connect(
         context("sender"),
         context("receiver")
-            .driverAdjustment(
-                it ->
-                    it.receiveChannelEndpointSupplier(
-                        new DefaultReceiveChannelEndpointSupplier())));
+            .driverAdjustment(it ->
+                it.receiveChannelEndpointSupplier(new DefaultReceiveChannelEndpointSupplier())));
 
     transferAll();
 

@@ -130,15 +130,14 @@ class IdleStreamTest {
             .name(name)
             .threadingMode(ThreadingMode.INVOKER)
             .errorHandler(Throwable::printStackTrace);
-    context.driverAdjustment(
-        driver -> {
-          if (isPlain) {
-            driver
-                .sendChannelEndpointSupplier(new DefaultSendChannelEndpointSupplier())
-                .receiveChannelEndpointSupplier(new DefaultReceiveChannelEndpointSupplier());
-          }
-          return driver.nanoClock(() -> nowNs);
-        });
+    context.driverAdjustment(driver -> {
+      if (isPlain) {
+        driver
+            .sendChannelEndpointSupplier(new DefaultSendChannelEndpointSupplier())
+            .receiveChannelEndpointSupplier(new DefaultReceiveChannelEndpointSupplier());
+      }
+      return driver.nanoClock(() -> nowNs);
+    });
     return MediaDriverLauncher.launch(context);
   }
 

@@ -83,11 +83,10 @@ class ScriptedPeerTest {
     SendChannelEndpointSupplier endpoints = context.sendChannelEndpointSupplier();
     return context
         .nanoClock(() -> nowNs)
-        .sendChannelEndpointSupplier(
-            (channel, status, settings) -> {
-              endpoint = endpoints.newInstance(channel, status, settings);
-              return endpoint;
-            });
+        .sendChannelEndpointSupplier((channel, status, settings) -> {
+          endpoint = endpoints.newInstance(channel, status, settings);
+          return endpoint;
+        });
   }
 
   @AfterEach

@@ -21,13 +21,12 @@ class TimeSliceTest {
         "a system call filter prevents it");
     List<String> usual = ownSlice();
     FutureTask<List<String>> waiter =
-        new FutureTask<>(
-            () -> {
-              try (ReadySockets sockets = new ReadySockets()) {
-                new SocketIdleStrategy(sockets).idle();
-              }
-              return ownSlice();
-            });
+        new FutureTask<>(() -> {
+          try (ReadySockets sockets = new ReadySockets()) {
+            new SocketIdleStrategy(sockets).idle();
+          }
+          return ownSlice();
+        });
 
     new Thread(waiter).start();
 

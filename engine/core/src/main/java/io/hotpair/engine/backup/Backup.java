@@ -34,10 +34,9 @@ public final class Backup implements AutoCloseable {
   private Backup(BackupContext context, Path target) {
     listener = context.listener;
     try {
-      context.nodes.forEach(
-          (name, settings) ->
-              clusters.add(
-                  new ClusterBackup(context, settings, target.resolve(name), this::isStopped)));
+      context.nodes.forEach((name, settings) ->
+          clusters.add(
+              new ClusterBackup(context, settings, target.resolve(name), this::isStopped)));
     } catch (RuntimeException e) {
       close();
       throw e;

@@ -151,12 +151,11 @@ final class ImportedSnapshot<S extends ReplicatedService> {
   /** Counts how often each byte value occurs in a snapshot. A map may be written in any order. */
   private static long[] countBytes(ReplicatedService service) {
     long[] counts = new long[1 << Byte.SIZE];
-    service.writeSnapshot(
-        (buffer, offset, length) -> {
-          for (int i = offset; i < offset + length; i++) {
-            counts[Byte.toUnsignedInt(buffer.getByte(i))]++;
-          }
-        });
+    service.writeSnapshot((buffer, offset, length) -> {
+      for (int i = offset; i < offset + length; i++) {
+        counts[Byte.toUnsignedInt(buffer.getByte(i))]++;
+      }
+    });
     return counts;
   }
 

@@ -90,12 +90,9 @@ public final class ClientDriver implements AutoCloseable {
    */
   public static ClientDriver launch(Settings settings, ErrorHandler errorHandler) {
     JvmOptions.requireBuffers();
-    return Interrupts.deferredDuring(
-        () ->
-            new ClientDriver(
-                Host.ofClient(settings).driver().forManyClients(guarded(errorHandler)),
-                null,
-                false));
+    return Interrupts.deferredDuring(() ->
+        new ClientDriver(
+            Host.ofClient(settings).driver().forManyClients(guarded(errorHandler)), null, false));
   }
 
   /**

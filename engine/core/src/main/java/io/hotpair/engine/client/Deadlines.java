@@ -52,13 +52,12 @@ final class Deadlines {
 
   /** Removes the expired requests from a collection, and passes them to {@code onDue}. */
   void removeDue(Collection<Request> requests, Consumer<Request> onDue) {
-    requests.removeIf(
-        request -> {
-          boolean isDue = isDue(request);
-          if (isDue) {
-            onDue.accept(request);
-          }
-          return isDue;
-        });
+    requests.removeIf(request -> {
+      boolean isDue = isDue(request);
+      if (isDue) {
+        onDue.accept(request);
+      }
+      return isDue;
+    });
   }
 }

@@ -174,16 +174,15 @@ final class OperationQueue {
     Recording started = new Recording(operation, next, nowNs, new CompletableFuture<>());
     long token = generation;
     recording = started;
-    recorders.execute(
-        () -> {
-          try {
-            operation.recorder.record(token, started.clientSequence);
-            started.result.complete(null);
-          } catch (Throwable e) {
-            started.result.complete(e);
-          }
-          wake.run();
-        });
+    recorders.execute(() -> {
+      try {
+        operation.recorder.record(token, started.clientSequence);
+        started.result.complete(null);
+      } catch (Throwable e) {
+        started.result.complete(e);
+      }
+      wake.run();
+    });
   }
 
   private void takeRecording() {

@@ -96,15 +96,14 @@ final class QueryQueue {
   /** A query that is resent although nobody waits for it could hang every node that restarts. */
   private void giveUp(Predicate<Request> isAbandoned, Connection connection) {
     sent.entrySet()
-        .removeIf(
-            query -> {
-              boolean isGivenUp = isAbandoned.test(query.getValue());
-              if (isGivenUp) {
-                connection.cancelQuery(query.getKey());
-                query.getValue().fail(completer, timeout());
-              }
-              return isGivenUp;
-            });
+        .removeIf(query -> {
+          boolean isGivenUp = isAbandoned.test(query.getValue());
+          if (isGivenUp) {
+            connection.cancelQuery(query.getKey());
+            query.getValue().fail(completer, timeout());
+          }
+          return isGivenUp;
+        });
   }
 
   void failAll(Reason reason, String detail) {

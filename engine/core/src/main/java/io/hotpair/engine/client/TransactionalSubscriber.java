@@ -182,11 +182,10 @@ public final class TransactionalSubscriber implements AutoCloseable {
 
   private StreamPosition commit(StreamPosition after, long clusterId) throws Exception {
     OutputBatch batch = new OutputBatch(after, received, clusterId);
-    inSink(
-        () -> {
-          sink.commit(batch);
-          return batch;
-        });
+    inSink(() -> {
+      sink.commit(batch);
+      return batch;
+    });
     backoff.reset();
     status = new SubscriberStatus(State.RUNNING, batch.end(), status.failures(), null);
     return batch.end();

@@ -89,11 +89,10 @@ public final class Settings {
     Map<Setting, String> values = new EnumMap<>(Setting.class);
     PropertiesText read = PropertiesText.read("settings file", file);
     read.values()
-        .forEach(
-            (key, text) -> {
-              Setting setting = named(key, file + ": ");
-              values.put(setting, WrittenValue.read(setting, text, file.toString()));
-            });
+        .forEach((key, text) -> {
+          Setting setting = named(key, file + ": ");
+          values.put(setting, WrittenValue.read(setting, text, file.toString()));
+        });
     return of(values, file.toString(), read.repeated());
   }
 
@@ -122,12 +121,11 @@ public final class Settings {
    */
   public static Settings bind(Map<String, ?> values) {
     Map<String, Object> prefixed = new TreeMap<>();
-    values.forEach(
-        (key, value) -> {
-          if (!VARIABLES.matcher(key).matches() && !isOfScripts(PREFIX + key)) {
-            prefixed.put(PREFIX + key, value);
-          }
-        });
+    values.forEach((key, value) -> {
+      if (!VARIABLES.matcher(key).matches() && !isOfScripts(PREFIX + key)) {
+        prefixed.put(PREFIX + key, value);
+      }
+    });
     return of(prefixed);
   }
 
@@ -290,13 +288,12 @@ public final class Settings {
             PREFIX, key -> Setting.of(key) != null && !isGiven(Setting.of(key)))
         .entrySet()
         .stream()
-        .map(
-            typo ->
-                "The system property "
-                    + typo.getKey()
-                    + " is ignored. Did you mean "
-                    + typo.getValue()
-                    + "?");
+        .map(typo ->
+            "The system property "
+                + typo.getKey()
+                + " is ignored. Did you mean "
+                + typo.getValue()
+                + "?");
   }
 
   /**
@@ -304,14 +301,12 @@ public final class Settings {
    */
   private Stream<String> joinedHosts() {
     return Stream.of(Setting.NODES, Setting.OBSERVERS, Setting.WATCHDOGS)
-        .flatMap(
-            list ->
-                Stream.of(get(list).split(","))
-                    .map(String::strip)
-                    .filter(JOINED_HOSTS.asPredicate())
-                    .map(
-                        entry ->
-                            list.key() + " has '" + entry + "' as one host. Is a comma missing?"));
+        .flatMap(list ->
+            Stream.of(get(list).split(","))
+                .map(String::strip)
+                .filter(JOINED_HOSTS.asPredicate())
+                .map(
+                    entry -> list.key() + " has '" + entry + "' as one host. Is a comma missing?"));
   }
 
   /**

@@ -202,14 +202,13 @@ public final class SystemSettings {
   private String withNodeIds(String sites, SystemFile.Component component) {
     return SITE_ENTRY
         .matcher(sites)
-        .replaceAll(
-            word -> {
-              String host = word.group();
-              if (component.hosts().contains(host)) {
-                return Integer.toString(nodeId(host));
-              }
-              return hosts().contains(host) ? "" : host;
-            });
+        .replaceAll(word -> {
+          String host = word.group();
+          if (component.hosts().contains(host)) {
+            return Integer.toString(nodeId(host));
+          }
+          return hosts().contains(host) ? "" : host;
+        });
   }
 
   private String clusterOf(String component) {

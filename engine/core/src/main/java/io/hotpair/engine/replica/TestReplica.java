@@ -129,13 +129,12 @@ public final class TestReplica implements AutoCloseable {
    */
   public void cut(boolean isCut, int... ports) {
     HostProcess process = host.process();
-    process.call(
-        () -> {
-          for (int port : ports) {
-            process.driver().cut(port, isCut);
-          }
-          return null;
-        });
+    process.call(() -> {
+      for (int port : ports) {
+        process.driver().cut(port, isCut);
+      }
+      return null;
+    });
   }
 
   @Override

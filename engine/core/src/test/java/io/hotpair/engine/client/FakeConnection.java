@@ -60,12 +60,11 @@ final class FakeConnection implements Connection {
   void open(long generation, long lastApplied, long firstRedelivered) {
     NamedSession session =
         new NamedSession(name.name(), generation, 7, lastApplied, firstRedelivered);
-    then(
-        client -> {
-          isOpen = true;
-          next = lastApplied + 1;
-          client.onNameOpened(session);
-        });
+    then(client -> {
+      isOpen = true;
+      next = lastApplied + 1;
+      client.onNameOpened(session);
+    });
   }
 
   void answer(long clientSequence, String text) {

@@ -47,11 +47,10 @@ class ThreadedClientTest {
     CompletableFuture<?> blocked = submit("a").thenRun(gate::join);
     CompletableFuture<?> throwing =
         submit("b")
-            .thenRun(
-                () -> {
-                  Thread.currentThread().interrupt();
-                  throw new StackOverflowError();
-                });
+            .thenRun(() -> {
+              Thread.currentThread().interrupt();
+              throw new StackOverflowError();
+            });
     Function<Response, String> nested = first -> text(first) + text(submit("d").join());
     CompletableFuture<String> waiting = submit("c").thenApply(nested);
     openEchoing();
@@ -122,12 +121,11 @@ class ThreadedClientTest {
     await("the operation is sent", () -> !connection.offered.isEmpty());
     Queue<CompletableFuture<Response>> futures = new ConcurrentLinkedQueue<>();
     Thread caller =
-        new Thread(
-            () -> {
-              for (int i = 0; i < 20_000; i++) {
-                futures.add(client.query(bytes("q"), NEVER));
-              }
-            });
+        new Thread(() -> {
+          for (int i = 0; i < 20_000; i++) {
+            futures.add(client.query(bytes("q"), NEVER));
+          }
+        });
     caller.start();
     client.close();
     assertTrue(inFlight.isDone());
@@ -142,10 +140,9 @@ class ThreadedClientTest {
     context.sessionName("gateway");
     start();
     CompletableFuture<Response> queued = submit("a");
-    connection.then(
-        listener -> {
-          throw new OutOfMemoryError("test");
-        });
+    connection.then(listener -> {
+      throw new OutOfMemoryError("test");
+    });
     assertNotApplied(Reason.CLOSED, queued);
     assertNotApplied(Reason.CLOSED, client.opened());
     await("the failure is published", () -> client.status().state() == State.FAILED);

@@ -45,11 +45,10 @@ class EventLogTest {
     CompletableFuture<Void> closed = new CompletableFuture<>();
     EventLog log = EventLog.open(directory.resolve("events.jsonl"), "node-0");
     log.notices()
-        .listen(
-            (notice, isOver) -> {
-              log.close();
-              closed.complete(null);
-            });
+        .listen((notice, isOver) -> {
+          log.close();
+          closed.complete(null);
+        });
     log.event("first", "value", unprintable);
     log.notices().raise("disk", "the disk is full");
     closed.get(60, TimeUnit.SECONDS);
@@ -191,12 +190,11 @@ class EventLogTest {
       for (int t = 0; t < 4; t++) {
         int id = t;
         Thread thread =
-            new Thread(
-                () -> {
-                  for (int i = 0; i < each; i++) {
-                    log.event("many", "thread", id, "i", i);
-                  }
-                });
+            new Thread(() -> {
+              for (int i = 0; i < each; i++) {
+                log.event("many", "thread", id, "i", i);
+              }
+            });
         threads.add(thread);
         thread.start();
       }

@@ -51,10 +51,9 @@ class NoticesTest {
   @Test
   void shouldReachTheOtherListenersWhenOneThrows() {
     List<String> keys = new ArrayList<>();
-    notices.listen(
-        (notice, isOver) -> {
-          throw new AssertionError(notice.text());
-        });
+    notices.listen((notice, isOver) -> {
+      throw new AssertionError(notice.text());
+    });
     notices.listen((notice, isOver) -> keys.add(notice.key()));
     notices.raise("disk", "the disk is full");
     for (int i = 0; i < 3; i++) {

@@ -61,11 +61,10 @@ class CallbacksIT {
   private ReplicaContext throwingContext(PairHarness pair) {
     return new ReplicaContext()
         .settings(pair.settings(0))
-        .noticeListener(
-            (notice, isOver) -> {
-              notices.add(notice.key());
-              throw listenerFailure;
-            })
+        .noticeListener((notice, isOver) -> {
+          notices.add(notice.key());
+          throw listenerFailure;
+        })
         .roleListener(
             new RoleListener() {
               @Override

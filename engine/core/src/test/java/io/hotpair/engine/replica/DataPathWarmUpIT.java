@@ -112,11 +112,10 @@ class DataPathWarmUpIT {
     Set<String> seen = ConcurrentHashMap.newKeySet();
     onScratchSender = (index, sender) -> seen.add(index % cycle.size() + " " + sender);
     Settings keys = SenderKeys.enable(Settings.defaults(), directory);
-    newCluster(
-        settings ->
-            settings
-                .with(Setting.KEY_FILE, keys.get(Setting.KEY_FILE))
-                .with(Setting.CLIENT_KEYS, keys.get(Setting.CLIENT_KEYS)));
+    newCluster(settings ->
+        settings
+            .with(Setting.KEY_FILE, keys.get(Setting.KEY_FILE))
+            .with(Setting.CLIENT_KEYS, keys.get(Setting.CLIENT_KEYS)));
     OperationGenerator generator =
         new OperationGenerator() {
           private int index = -1;

@@ -30,12 +30,11 @@ class DrivenReplicaTest {
     return new ReplicaContext()
         .settings(pair.settings(1))
         .service(new TallyService())
-        .threadFactory(
-            task -> {
-              Thread thread = new Thread(task);
-              threads.add(Integer.toHexString(thread.hashCode()));
-              return thread;
-            });
+        .threadFactory(task -> {
+          Thread thread = new Thread(task);
+          threads.add(Integer.toHexString(thread.hashCode()));
+          return thread;
+        });
   }
 
   @Test

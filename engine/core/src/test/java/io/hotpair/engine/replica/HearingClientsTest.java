@@ -24,11 +24,10 @@ class HearingClientsTest {
             new Aeron.Context().aeronDirectoryName(pair.replica(nodeId).driverDirectory()))) {
       aeron
           .countersReader()
-          .forEach(
-              (counterId, typeId, key, label) ->
-                  isOpen[0] |=
-                      typeId == ReceiveChannelStatus.RECEIVE_CHANNEL_STATUS_TYPE_ID
-                          && label.contains(":" + port));
+          .forEach((counterId, typeId, key, label) ->
+              isOpen[0] |=
+                  typeId == ReceiveChannelStatus.RECEIVE_CHANNEL_STATUS_TYPE_ID
+                      && label.contains(":" + port));
     }
     return isOpen[0];
   }

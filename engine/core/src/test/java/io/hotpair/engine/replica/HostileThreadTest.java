@@ -112,13 +112,12 @@ class HostileThreadTest {
     try (HotpairClient first = connect(driver, new AnswerCounter())) {
       roundTrip(first);
       Thread interrupter =
-          new Thread(
-              () -> {
-                for (int i = 0; i < 2_000; i++) {
-                  poller.interrupt();
-                  LockSupport.parkNanos(50_000);
-                }
-              });
+          new Thread(() -> {
+            for (int i = 0; i < 2_000; i++) {
+              poller.interrupt();
+              LockSupport.parkNanos(50_000);
+            }
+          });
       interrupter.start();
       while (interrupter.isAlive()) {
         roundTrip(first);

@@ -21,11 +21,11 @@ class LinkDeclarationTest {
         Files.writeString(
             directory.resolve("system"),
             """
-        system.name = s
-        system.hosts = a=127.0.0.1, b=127.0.0.1
-        system.components = source, target
-        system.link = source.trades -> target
-        """);
+            system.name = s
+            system.hosts = a=127.0.0.1, b=127.0.0.1
+            system.components = source, target
+            system.link = source.trades -> target
+            """);
     Settings settings =
         SystemSettings.load(file).replica("source", "a").with(Setting.DIR, directory);
 

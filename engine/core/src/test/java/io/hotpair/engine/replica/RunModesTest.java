@@ -37,15 +37,13 @@ class RunModesTest {
   /** Returns every mode, alternating between multicast and unicast. */
   static Stream<Arguments> modes() {
     return Stream.of(ThreadingMode.values())
-        .flatMap(
-            threads ->
-                Stream.of(IdlePolicy.values())
-                    .map(
-                        idle -> {
-                          boolean isUnicast = (threads.ordinal() + idle.ordinal()) % 2 == 0;
-                          return Arguments.of(
-                              value(threads), value(idle), isUnicast ? "unicast" : "multicast");
-                        }));
+        .flatMap(threads ->
+            Stream.of(IdlePolicy.values())
+                .map(idle -> {
+                  boolean isUnicast = (threads.ordinal() + idle.ordinal()) % 2 == 0;
+                  return Arguments.of(
+                      value(threads), value(idle), isUnicast ? "unicast" : "multicast");
+                }));
   }
 
   private static String value(Enum<?> mode) {

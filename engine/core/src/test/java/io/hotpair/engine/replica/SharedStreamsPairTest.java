@@ -197,10 +197,9 @@ class SharedStreamsPairTest {
     try (Stream<Path> drivers = Files.list(memory)) {
       Path own =
           drivers
-              .filter(
-                  path ->
-                      Files.isDirectory(path)
-                          && path.getFileName().toString().contains("node-" + nodeId))
+              .filter(path ->
+                  Files.isDirectory(path)
+                      && path.getFileName().toString().contains("node-" + nodeId))
               .findFirst()
               .orElseThrow();
       try (Stream<Path> files = Files.list(own.resolve(kind))) {

@@ -25,11 +25,10 @@ final class WatchedPorts {
 
   private static Optional<Path> selectorOf(int port) {
     return entryOf(port)
-        .flatMap(
-            entry ->
-                TestFiles.list(Path.of("/proc/self/fdinfo"))
-                    .filter(descriptor -> read(descriptor).contains(entry))
-                    .findAny());
+        .flatMap(entry ->
+            TestFiles.list(Path.of("/proc/self/fdinfo"))
+                .filter(descriptor -> read(descriptor).contains(entry))
+                .findAny());
   }
 
   /** Returns the text by which an epoll descriptor lists the port's socket. */

@@ -61,11 +61,10 @@ class EmbeddedWatchdogTest {
     WatchdogContext context =
         new WatchdogContext()
             .settings(creating)
-            .noticeListener(
-                (notice, isOver) -> {
-                  launched.join().close();
-                  closedByListener.complete(null);
-                });
+            .noticeListener((notice, isOver) -> {
+              launched.join().close();
+              closedByListener.complete(null);
+            });
     Watchdog watchdog = Watchdog.launch(context);
     launched.complete(watchdog);
     watchdog.faults().onTaskFailed("test", new IllegalStateException("raises a notice"));

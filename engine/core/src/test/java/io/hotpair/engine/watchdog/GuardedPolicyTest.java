@@ -30,10 +30,9 @@ class GuardedPolicyTest {
   void shouldFallBackOnTheDefaultPolicyWhenThePolicyFails() {
     assertSame(
         IDLE,
-        choose(
-            (component, candidates) -> {
-              throw new UnsupportedOperationException("not yet");
-            }));
+        choose((component, candidates) -> {
+          throw new UnsupportedOperationException("not yet");
+        }));
     assertSame(IDLE, choose((component, candidates) -> null));
     assertEquals(2, troubles.size());
     assertEquals(

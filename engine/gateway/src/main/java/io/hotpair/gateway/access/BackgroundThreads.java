@@ -12,12 +12,11 @@ public final class BackgroundThreads {
 
   /** Creates an executor with one daemon thread, which starts with the first task. */
   public static ExecutorService create(String name) {
-    return Executors.newSingleThreadExecutor(
-        task -> {
-          Thread thread = new Thread(task, name);
-          thread.setDaemon(true);
-          return thread;
-        });
+    return Executors.newSingleThreadExecutor(task -> {
+      Thread thread = new Thread(task, name);
+      thread.setDaemon(true);
+      return thread;
+    });
   }
 
   /** Waits a bounded time for the submitted tasks, and ends the thread. */

@@ -59,10 +59,9 @@ final class FeedSocket implements AutoCloseable {
   private NetworkInterface findInterface() throws IOException {
     String name = config.settings().get(Setting.FEED_INTERFACE);
     return NetworkInterface.networkInterfaces()
-        .filter(
-            device ->
-                device.getName().equals(name)
-                    || device.inetAddresses().anyMatch(it -> it.getHostAddress().equals(name)))
+        .filter(device ->
+            device.getName().equals(name)
+                || device.inetAddresses().anyMatch(it -> it.getHostAddress().equals(name)))
         .findFirst()
         .orElseThrow(() -> new SocketException("no interface has this name or address"));
   }

@@ -156,16 +156,14 @@ final class RequestServer implements AutoCloseable {
       readers.stream()
           .filter(reader -> reader.isUsedBy(host))
           .findFirst()
-          .or(
-              () ->
-                  readers.stream()
-                      .min(
-                          Comparator.comparing((LogReader reader) -> reader.isFetching())
-                              .thenComparingLong(reader -> reader.usedNs() - nowNs)))
+          .or(() ->
+              readers.stream()
+                  .min(
+                      Comparator.comparing((LogReader reader) -> reader.isFetching())
+                          .thenComparingLong(reader -> reader.usedNs() - nowNs)))
           .filter(reader -> !reader.isFetching())
-          .ifPresent(
-              reader ->
-                  reader.start(host, wanted.session(), wanted.number(), recent.next(), nowNs));
+          .ifPresent(reader ->
+              reader.start(host, wanted.session(), wanted.number(), recent.next(), nowNs));
     }
   }
 

@@ -89,15 +89,14 @@ public final class SettingsOptions {
             .map(Setting::key)
             .toList();
     Spelling.misspeltProperties("hotpair.", unset::contains)
-        .forEach(
-            (typo, meant) -> {
-              throw new SettingsException(
-                  "there is no setting '"
-                      + typo
-                      + "', so that authentication would be off; set "
-                      + meant
-                      + " instead");
-            });
+        .forEach((typo, meant) -> {
+          throw new SettingsException(
+              "there is no setting '"
+                  + typo
+                  + "', so that authentication would be off; set "
+                  + meant
+                  + " instead");
+        });
   }
 
   /** Returns whether {@code --system} was given. */

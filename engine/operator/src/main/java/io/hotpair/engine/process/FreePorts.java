@@ -21,11 +21,10 @@ public final class FreePorts {
   /** Like {@link #findBase()}, but finds 100 ports for each of several clusters. */
   public static int findBase(int pairs) {
     return PortSearch.findBase(pairs)
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "not enough free UDP ports in "
-                        + PortRange.ofEnvironment()
-                        + ": choose some with --set hotpair.port.base=..."));
+        .orElseThrow(() ->
+            new CommandException(
+                "not enough free UDP ports in "
+                    + PortRange.ofEnvironment()
+                    + ": choose some with --set hotpair.port.base=..."));
   }
 }

@@ -24,11 +24,10 @@ public final class FlowSources {
     if (kind == FlowKind.RECORDED) {
       return new LimitedSource(
           new RecordedOperations(
-              file.orElseThrow(
-                  () ->
-                      new FlowException(
-                          "this service has no generator. Give a file of operations (--operations),"
-                              + " or declare a generator in the jar's META-INF/services"))),
+              file.orElseThrow(() ->
+                  new FlowException(
+                      "this service has no generator. Give a file of operations (--operations),"
+                          + " or declare a generator in the jar's META-INF/services"))),
           count);
     }
     if (kind == FlowKind.ORDERS) {

@@ -55,13 +55,12 @@ final class BookSnapshotWriter {
 
   /** Writes all entries that {@code loop} visits, batched into frames. */
   private void writeAll(Consumer<IntConsumer> loop, IntSupplier frameWriter) {
-    loop.accept(
-        entry -> {
-          entries[count++] = entry;
-          if (count == ENTRIES_PER_FRAME) {
-            end(frameWriter);
-          }
-        });
+    loop.accept(entry -> {
+      entries[count++] = entry;
+      if (count == ENTRIES_PER_FRAME) {
+        end(frameWriter);
+      }
+    });
     end(frameWriter);
   }
 
@@ -109,12 +108,11 @@ final class BookSnapshotWriter {
   }
 
   private void forEachOwned(IntConsumer action) {
-    forEachOrder(
-        order -> {
-          if (book.orders().owner(order) != Orders.NO_OWNER) {
-            action.accept(order);
-          }
-        });
+    forEachOrder(order -> {
+      if (book.orders().owner(order) != Orders.NO_OWNER) {
+        action.accept(order);
+      }
+    });
   }
 
   private void forEachOrder(IntConsumer action) {

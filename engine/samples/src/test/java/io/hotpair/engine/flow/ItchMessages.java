@@ -17,11 +17,11 @@ final class ItchMessages {
   private final DataOutputStream out = new DataOutputStream(bytes);
 
   ItchMessages add(int locate, long ref, char side, int shares, String stock, long price) {
-    return message('A', 36, locate, (buffer) -> addFields(buffer, ref, side, shares, stock, price));
+    return message('A', 36, locate, buffer -> addFields(buffer, ref, side, shares, stock, price));
   }
 
   ItchMessages addWithMpid(int locate, long ref, char side, int shares, String stock, long price) {
-    return message('F', 40, locate, (buffer) -> addFields(buffer, ref, side, shares, stock, price));
+    return message('F', 40, locate, buffer -> addFields(buffer, ref, side, shares, stock, price));
   }
 
   ItchMessages executed(int locate, long ref, int shares) {

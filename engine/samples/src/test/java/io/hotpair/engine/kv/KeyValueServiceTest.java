@@ -89,12 +89,11 @@ class KeyValueServiceTest {
                 client.delete(bytes(key)));
       }
     }
-    model.forEach(
-        (key, value) -> {
-          assertEquals(Status.OK, client.get(bytes(key)));
-          assertArrayEquals(bytes(value), client.value());
-          once.put(bytes(key), bytes(value));
-        });
+    model.forEach((key, value) -> {
+      assertEquals(Status.OK, client.get(bytes(key)));
+      assertArrayEquals(bytes(value), client.value());
+      once.put(bytes(key), bytes(value));
+    });
     assertEquals(once.service.digest(), client.service.digest(), "digest depends on the history");
   }
 

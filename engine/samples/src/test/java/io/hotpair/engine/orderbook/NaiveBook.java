@@ -215,9 +215,8 @@ final class NaiveBook implements OrderEntry {
             Comparator.comparingInt((Order order) -> order.symbolId)
                 .thenComparing(order -> order.side)
                 .thenComparing(order -> order.side == Side.BUY ? -order.price : order.price))
-        .map(
-            order ->
-                new Resting(order.symbolId, order.side, order.price, order.id, order.remaining))
+        .map(order ->
+            new Resting(order.symbolId, order.side, order.price, order.id, order.remaining))
         .toList();
   }
 

@@ -95,11 +95,10 @@ class ReplayOfPairTest {
         new JournalReplay.Context()
             .directory(directory.resolve("node-" + node))
             .service(service)
-            .listener(
-                (Operation operation, DirectBuffer answer, int length) -> {
-                  assertEquals(session, operation.sessionId());
-                  replayed.add(hash(answer, 0, length));
-                });
+            .listener((Operation operation, DirectBuffer answer, int length) -> {
+              assertEquals(session, operation.sessionId());
+              replayed.add(hash(answer, 0, length));
+            });
     try (JournalReplay replay = JournalReplay.open(context)) {
       assertTrue(replay.run() > COUNT);
     }

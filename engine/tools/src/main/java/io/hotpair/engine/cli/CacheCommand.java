@@ -20,12 +20,11 @@ final class CacheCommand extends Subcommand {
   public Integer call() throws IOException, InterruptedException {
     Path file =
         ClassArchive.ofEnvironment()
-            .orElseThrow(
-                () ->
-                    new CommandException(
-                        "run this command through the hotpair script, or set "
-                            + ClassArchive.VARIABLE
-                            + " to the file to create"));
+            .orElseThrow(() ->
+                new CommandException(
+                    "run this command through the hotpair script, or set "
+                        + ClassArchive.VARIABLE
+                        + " to the file to create"));
     ClassArchive.create(file, TrainingRun.class);
     printLine("created " + file);
     return 0;

@@ -119,12 +119,11 @@ class FullHeapIT {
       ReplicaContext context =
           new ReplicaContext()
               .serviceFactory(Leak::new)
-              .failureHandler(
-                  cause -> {
-                    Leak.IS_LEAKING.set(false);
-                    Leak.KEPT.set(null);
-                    failure.set(cause);
-                  });
+              .failureHandler(cause -> {
+                Leak.IS_LEAKING.set(false);
+                Leak.KEPT.set(null);
+                failure.set(cause);
+              });
       Leak.KEPT.set(null); // links the handler's calls while there is room
       Leak.IS_LEAKING.set(true);
       try (Replica replica = Replica.launch(context)) {

@@ -66,12 +66,11 @@ class ExchangeAuditTest {
 
       AtomicBoolean isBusy = new AtomicBoolean(true);
       CompletableFuture<Void> load =
-          CompletableFuture.runAsync(
-              () -> {
-                while (isBusy.get()) {
-                  bob.submit(Messages.top(), TIMEOUT).join();
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            while (isBusy.get()) {
+              bob.submit(Messages.top(), TIMEOUT).join();
+            }
+          });
       CommandRun busy = audit(node, EXCHANGE);
       isBusy.set(false);
       load.join();

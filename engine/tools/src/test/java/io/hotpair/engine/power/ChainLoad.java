@@ -76,11 +76,10 @@ final class ChainLoad implements AutoCloseable {
       "FutureReturnValueIgnored") // a failure ends the chain, and awaitAnswers notices
   private void keepSubmitting(AsyncClient to) {
     submit(to)
-        .thenAccept(
-            state -> {
-              statesByCount.put(ChainService.count(state), state);
-              keepSubmitting(to);
-            });
+        .thenAccept(state -> {
+          statesByCount.put(ChainService.count(state), state);
+          keepSubmitting(to);
+        });
   }
 
   private CompletableFuture<Long> submit(AsyncClient to) {

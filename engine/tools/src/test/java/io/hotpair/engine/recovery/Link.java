@@ -45,10 +45,9 @@ final class Link {
             () ->
                 target
                     .runningPrimary()
-                    .filter(
-                        node ->
-                            reportsStop(node)
-                                || (!isDiverged && model.isComplete(applied(node), outputs))));
+                    .filter(node ->
+                        reportsStop(node)
+                            || (!isDiverged && model.isComplete(applied(node), outputs))));
     isStopped = isDiverged || !model.isComplete(applied(primary), outputs);
     if (!isStopped) {
       model.advance(applied(primary), outputs, firstNewOutput(applied(primary)));

@@ -34,13 +34,12 @@ final class Losses {
   Optional<Long> tryPromote(long shared) {
     return operator
         .decide("promote")
-        .map(
-            plan -> {
-              long stated = Long.parseLong(Operator.read("sequence (\\d+) is LOST", plan));
-              assertTrue(
-                  stated >= shared, "the node had record " + shared + ", but the plan is: " + plan);
-              return stated;
-            });
+        .map(plan -> {
+          long stated = Long.parseLong(Operator.read("sequence (\\d+) is LOST", plan));
+          assertTrue(
+              stated >= shared, "the node had record " + shared + ", but the plan is: " + plan);
+          return stated;
+        });
   }
 
   /** Accepts the loss of all later records. A client that has lost operations must restart. */

@@ -229,13 +229,11 @@ final class NodeHost {
     List<Path> files = snapshotFiles("s");
     EpochTable epochs = JournalReader.open(directory).epochs();
     return files.stream()
-        .filter(
-            file -> {
-              long sequence =
-                  Long.parseLong(Operator.read("s(\\d+)", file.getFileName().toString()));
-              return sequence > epochs.lastSequence()
-                  || !file.endsWith("s" + sequence + "-e" + epochs.epochOf(sequence));
-            })
+        .filter(file -> {
+          long sequence = Long.parseLong(Operator.read("s(\\d+)", file.getFileName().toString()));
+          return sequence > epochs.lastSequence()
+              || !file.endsWith("s" + sequence + "-e" + epochs.epochOf(sequence));
+        })
         .toList();
   }
 
@@ -319,10 +317,9 @@ final class NodeHost {
     }
     return journals.stream()
         .map(journal -> JournalReader.open(journal).epochs())
-        .anyMatch(
-            epochs ->
-                epochs.lastSequence() >= record.sequence()
-                    && epochs.epochOf(record.sequence()) == record.epoch());
+        .anyMatch(epochs ->
+            epochs.lastSequence() >= record.sequence()
+                && epochs.epochOf(record.sequence()) == record.epoch());
   }
 
   /** Reboots the host without its unsynced records and outputs. Returns the last record left. */

@@ -117,13 +117,12 @@ final class RecoveryWalkTest {
   private static Stream<Walkable> parse(String choice, long seed) {
     return Stream.of(choice.split("/", -1))
         .map(String::strip)
-        .map(
-            text ->
-                text.startsWith(SystemWalk.PREFIX)
-                    ? SystemWalk.parse(seed, text)
-                    : text.startsWith(SiteWalk.PREFIX)
-                        ? SiteWalk.parse(seed, text)
-                        : Walk.parse(seed, text));
+        .map(text ->
+            text.startsWith(SystemWalk.PREFIX)
+                ? SystemWalk.parse(seed, text)
+                : text.startsWith(SiteWalk.PREFIX)
+                    ? SiteWalk.parse(seed, text)
+                    : Walk.parse(seed, text));
   }
 
   @Test
@@ -159,11 +158,10 @@ final class RecoveryWalkTest {
 
   private static Set<Enum<?>> words(Stream<Variant> variants) {
     Set<Enum<?>> words = new HashSet<>();
-    variants.forEach(
-        variant -> {
-          words.add(variant.step());
-          words.addAll(variant.options());
-        });
+    variants.forEach(variant -> {
+      words.add(variant.step());
+      words.addAll(variant.options());
+    });
     return words;
   }
 

@@ -79,12 +79,11 @@ final class SiteProcedures {
         "the command succeeds",
         () ->
             cluster.watchdogs.stream()
-                .anyMatch(
-                    each ->
-                        operator
-                                .attempt(each.settings(), "switch", "--to", NAMES.get(target))
-                                .exitCode()
-                            == 0));
+                .anyMatch(each ->
+                    operator
+                            .attempt(each.settings(), "switch", "--to", NAMES.get(target))
+                            .exitCode()
+                        == 0));
     cluster.await(
         "the target's watchdog is active",
         () -> cluster.roles().filter(roles -> roles.watchdog().id() == target).isPresent());
@@ -109,18 +108,15 @@ final class SiteProcedures {
         () ->
             cluster.nodes.stream()
                 .map(node -> node.status().view())
-                .anyMatch(
-                    view ->
-                        switch (step) {
-                          case NOTHING, BEGUN -> true;
-                          case ADMITTED ->
-                              view.members().stream()
-                                  .anyMatch(member -> member.nodeId() / 2 == target);
-                          case MOVED -> view.primaryId() / 2 == target;
-                          case ACTIVATED ->
-                              view.members().stream()
-                                  .allMatch(member -> member.nodeId() / 2 == target);
-                        }));
+                .anyMatch(view ->
+                    switch (step) {
+                      case NOTHING, BEGUN -> true;
+                      case ADMITTED ->
+                          view.members().stream().anyMatch(member -> member.nodeId() / 2 == target);
+                      case MOVED -> view.primaryId() / 2 == target;
+                      case ACTIVATED ->
+                          view.members().stream().allMatch(member -> member.nodeId() / 2 == target);
+                    }));
   }
 
   private void lose(int site, long shared, boolean hasOwnRecords) throws IOException {

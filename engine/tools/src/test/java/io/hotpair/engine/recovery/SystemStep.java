@@ -86,10 +86,9 @@ sealed interface SystemStep {
         Stream.<SystemStep>concat(
                 Stream.of(OfLink.values()),
                 Stream.of(Scope.values())
-                    .flatMap(
-                        scope ->
-                            scope.steps().stream()
-                                .map(step -> new InCluster(scope, Variant.draw(step, random)))))
+                    .flatMap(scope ->
+                        scope.steps().stream()
+                            .map(step -> new InCluster(scope, Variant.draw(step, random)))))
             .toList();
     return all.get(random.nextInt(all.size()));
   }

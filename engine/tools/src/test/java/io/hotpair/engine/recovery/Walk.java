@@ -58,14 +58,13 @@ record Walk(long seed, ThreadingMode threads, List<Variant> steps) implements Wa
   static Stream<Walk> allPairs(long seed) {
     Random random = new Random(seed);
     return Stream.of(Step.values())
-        .map(
-            first -> {
-              List<Step> steps = new ArrayList<>(List.of(first, first));
-              Stream.of(Step.values())
-                  .filter(other -> other.compareTo(first) > 0)
-                  .forEach(other -> steps.addAll(List.of(other, first)));
-              return draw(seed, steps, random);
-            });
+        .map(first -> {
+          List<Step> steps = new ArrayList<>(List.of(first, first));
+          Stream.of(Step.values())
+              .filter(other -> other.compareTo(first) > 0)
+              .forEach(other -> steps.addAll(List.of(other, first)));
+          return draw(seed, steps, random);
+        });
   }
 
   @Override

@@ -64,11 +64,10 @@ final class WalkRun {
   private static String threadDump() {
     StringBuilder text = new StringBuilder();
     Thread.getAllStackTraces()
-        .forEach(
-            (thread, frames) -> {
-              text.append(thread.getName()).append('\n');
-              Stream.of(frames).forEach(frame -> text.append("    ").append(frame).append('\n'));
-            });
+        .forEach((thread, frames) -> {
+          text.append(thread.getName()).append('\n');
+          Stream.of(frames).forEach(frame -> text.append("    ").append(frame).append('\n'));
+        });
     return text.toString();
   }
 }

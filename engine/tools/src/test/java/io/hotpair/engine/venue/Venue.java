@@ -186,23 +186,21 @@ public class Venue implements ReplicatedService {
   @Override
   public void readSnapshot(SnapshotInput input) {
     resting.clear();
-    input.poll(
-        (buffer, offset, length) -> {
-          trades = buffer.getLong(offset);
-          ticks = buffer.getLong(offset + 8);
-          nextTickNs = buffer.getLong(offset + 16);
-          sessions = buffer.getLong(offset + 24);
-          isBuying = buffer.getLong(offset + 32) == 1;
-          for (int i = 0; i < ACCOUNTS; i++) {
-            positions[i] = buffer.getLong(offset + (5 + i) * Long.BYTES);
-          }
-        });
+    input.poll((buffer, offset, length) -> {
+      trades = buffer.getLong(offset);
+      ticks = buffer.getLong(offset + 8);
+      nextTickNs = buffer.getLong(offset + 16);
+      sessions = buffer.getLong(offset + 24);
+      isBuying = buffer.getLong(offset + 32) == 1;
+      for (int i = 0; i < ACCOUNTS; i++) {
+        positions[i] = buffer.getLong(offset + (5 + i) * Long.BYTES);
+      }
+    });
     boolean isMore = true;
     while (isMore) {
       isMore =
-          input.poll(
-              (buffer, offset, length) ->
-                  resting.add(new Order(buffer.getLong(offset), (int) buffer.getLong(offset + 8))));
+          input.poll((buffer, offset, length) ->
+              resting.add(new Order(buffer.getLong(offset), (int) buffer.getLong(offset + 8))));
     }
   }
 }

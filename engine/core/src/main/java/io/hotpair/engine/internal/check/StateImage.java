@@ -46,16 +46,15 @@ final class StateImage {
   void readInto(Consumer<SnapshotInput> reader) throws IOException {
     try (var in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
       long[] left = {frames};
-      reader.accept(
-          handler -> {
-            if (left[0] == 0) {
-              return false;
-            }
-            left[0]--;
-            byte[] frame = next(in);
-            handler.frame(new UnsafeBuffer(frame), 0, frame.length);
-            return true;
-          });
+      reader.accept(handler -> {
+        if (left[0] == 0) {
+          return false;
+        }
+        left[0]--;
+        byte[] frame = next(in);
+        handler.frame(new UnsafeBuffer(frame), 0, frame.length);
+        return true;
+      });
     }
   }
 

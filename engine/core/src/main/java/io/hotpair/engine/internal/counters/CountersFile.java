@@ -95,14 +95,13 @@ public final class CountersFile implements AutoCloseable {
 
   private Map<String, Integer> idsOf(String group) {
     Map<String, Integer> ids = new TreeMap<>();
-    reader.forEach(
-        (counterId, label) -> {
-          Matcher matcher = LABEL.matcher(label);
-          if (matcher.matches() && group.equals(Objects.toString(matcher.group(2), ""))) {
-            String name = NOTE.matcher(matcher.group(3)).replaceFirst("");
-            ids.put(matcher.group(1) + " " + name, counterId);
-          }
-        });
+    reader.forEach((counterId, label) -> {
+      Matcher matcher = LABEL.matcher(label);
+      if (matcher.matches() && group.equals(Objects.toString(matcher.group(2), ""))) {
+        String name = NOTE.matcher(matcher.group(3)).replaceFirst("");
+        ids.put(matcher.group(1) + " " + name, counterId);
+      }
+    });
     return ids;
   }
 

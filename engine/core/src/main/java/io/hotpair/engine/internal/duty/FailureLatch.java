@@ -99,11 +99,10 @@ public final class FailureLatch {
   boolean mayHaveLostWrites() {
     return Stream.iterate(cause(), Objects::nonNull, Throwable::getCause)
         .limit(MAX_CAUSES)
-        .anyMatch(
-            each ->
-                each instanceof JournalException
-                    || each instanceof IOException
-                    || each instanceof InternalError);
+        .anyMatch(each ->
+            each instanceof JournalException
+                || each instanceof IOException
+                || each instanceof InternalError);
   }
 
   /** Ends the calling agent if there was a failure. */

@@ -50,24 +50,22 @@ public final class ClientKeysFile {
   private static void requireDistinct(Path file, Map<String, List<WireKey>> keys) {
     Set<Long> ids = new HashSet<>();
     Map<Long, String> names = new HashMap<>();
-    keys.forEach(
-        (name, own) -> {
-          own.forEach(
-              key ->
-                  require(
-                      ids.add(key.id()),
-                      file,
-                      "lists key " + key + " twice; each client needs its own key"));
-          String other = names.put(KnownClient.idsOf(name), name);
+    keys.forEach((name, own) -> {
+      own.forEach(key ->
           require(
-              other == null,
+              ids.add(key.id()),
               file,
-              "has clients "
-                  + name
-                  + " and "
-                  + other
-                  + ", whose session ids would collide. Rename one of them");
-        });
+              "lists key " + key + " twice; each client needs its own key"));
+      String other = names.put(KnownClient.idsOf(name), name);
+      require(
+          other == null,
+          file,
+          "has clients "
+              + name
+              + " and "
+              + other
+              + ", whose session ids would collide. Rename one of them");
+    });
   }
 
   private static List<Owners> ownersOf(Path file, String name, String text) {

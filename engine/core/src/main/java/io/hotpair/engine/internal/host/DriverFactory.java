@@ -151,22 +151,20 @@ public record DriverFactory(Settings settings, ThreadSettings threads, Topology 
     ThreadFactory receiver = pinning(Setting.CPU_RECEIVER);
     ThreadFactory sender = pinning(Setting.CPU_SENDER);
     ThreadFactory conductor = pinning(Setting.CPU_CONDUCTOR);
-    return context.driverAdjustment(
-        driver ->
-            driver
-                .receiverThreadFactory(receiver)
-                .senderThreadFactory(sender)
-                .conductorThreadFactory(conductor));
+    return context.driverAdjustment(driver ->
+        driver
+            .receiverThreadFactory(receiver)
+            .senderThreadFactory(sender)
+            .conductorThreadFactory(conductor));
   }
 
   private ThreadFactory pinning(Setting setting) {
     int core = PinnedAgent.coreOf(settings, setting);
     return agent ->
-        new Thread(
-            () -> {
-              PinnedAgent.pin(core);
-              agent.run();
-            });
+        new Thread(() -> {
+          PinnedAgent.pin(core);
+          agent.run();
+        });
   }
 
   private boolean areClientsKnown() {

@@ -72,20 +72,18 @@ final class DutyThread implements Agent, AutoCloseable {
   }
 
   void add(Agent agent, ErrorHandler errorHandler) {
-    call(
-        () -> {
-          agent.onStart();
-          return duties.add(new Duty(agent, errorHandler));
-        });
+    call(() -> {
+      agent.onStart();
+      return duties.add(new Duty(agent, errorHandler));
+    });
   }
 
   /** Removes an agent. The agent is never called again after this method returns. */
   void remove(Agent agent) {
-    call(
-        () -> {
-          duties.stream().filter(duty -> duty.agent == agent).forEach(Duty::end);
-          return duties.removeIf(duty -> duty.agent == agent);
-        });
+    call(() -> {
+      duties.stream().filter(duty -> duty.agent == agent).forEach(Duty::end);
+      return duties.removeIf(duty -> duty.agent == agent);
+    });
   }
 
   /**

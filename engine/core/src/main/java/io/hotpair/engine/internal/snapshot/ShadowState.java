@@ -58,12 +58,11 @@ final class ShadowState implements AutoCloseable {
 
   /** Discards the instance, and restores a snapshot into a new one (S8). */
   void restoreIntoNew(SnapshotFile snapshot, Supplier<ReplicatedService> services) {
-    state.replaceService(
-        () -> {
-          close();
-          service = services.get();
-          return service;
-        });
+    state.replaceService(() -> {
+      close();
+      service = services.get();
+      return service;
+    });
     restore(snapshot, Pacer.none());
   }
 

@@ -67,12 +67,11 @@ public final class SharedStateCheck {
   private Fingerprint fingerprint(ReplicatedService service) {
     CRC32C checksum = new CRC32C();
     if (!fields.hasOwnState()) {
-      service.writeSnapshot(
-          (buffer, offset, length) -> {
-            for (int i = 0; i < length; i++) {
-              checksum.update(buffer.getByte(offset + i));
-            }
-          });
+      service.writeSnapshot((buffer, offset, length) -> {
+        for (int i = 0; i < length; i++) {
+          checksum.update(buffer.getByte(offset + i));
+        }
+      });
     }
     return new Fingerprint(service.digest(), checksum.getValue());
   }

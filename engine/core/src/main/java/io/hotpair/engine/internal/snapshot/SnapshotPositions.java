@@ -108,9 +108,8 @@ public final class SnapshotPositions {
   }
 
   void forEachLink(StateSnapshot.LinkVisitor visitor) {
-    linkEpochs.forEach(
-        (id, epoch) ->
-            visitor.onLink(id, lastClientSequence(id), epoch, linkClusters.getOrDefault(id, 0L)));
+    linkEpochs.forEach((id, epoch) ->
+        visitor.onLink(id, lastClientSequence(id), epoch, linkClusters.getOrDefault(id, 0L)));
   }
 
   public RuleVersions rules() {

@@ -399,16 +399,15 @@ public final class SnapshotStore {
   private void writeState(ReplicatedState state, FrameWriter writer) {
     HostFailure failure = new HostFailure();
     try {
-      state.writeSnapshot(
-          (buffer, offset, length) -> {
-            failure.rethrow();
-            try {
-              frame(writer, buffer, offset, length);
-            } catch (UncheckedIOException | SnapshotException | Error e) {
-              failure.record(e);
-              throw e;
-            }
-          });
+      state.writeSnapshot((buffer, offset, length) -> {
+        failure.rethrow();
+        try {
+          frame(writer, buffer, offset, length);
+        } catch (UncheckedIOException | SnapshotException | Error e) {
+          failure.record(e);
+          throw e;
+        }
+      });
     } finally {
       failure.rethrow();
     }

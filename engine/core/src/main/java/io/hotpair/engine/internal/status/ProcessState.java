@@ -110,23 +110,21 @@ public record ProcessState(
     Map<CounterName, Long> own = new TreeMap<>();
     SortedMap<Integer, Map<CounterName, Long>> nodes = new TreeMap<>();
     Map<String, Map<CounterName, Long>> links = new TreeMap<>();
-    counters.forEach(
-        (label, value) -> {
-          Matcher node = NODE.matcher(label);
-          Matcher link = LINK.matcher(label);
-          Matcher plain = OWN.matcher(label);
-          if (node.matches()) {
-            Map<CounterName, Long> row =
-                nodes.computeIfAbsent(Integer.valueOf(node.group(1)), id -> new TreeMap<>());
-            CounterName.of(node.group(2)).ifPresent(name -> row.put(name, value));
-          } else if (link.matches()) {
-            Map<CounterName, Long> row =
-                links.computeIfAbsent(link.group(1), name -> new TreeMap<>());
-            CounterName.of(link.group(2)).ifPresent(name -> row.put(name, value));
-          } else if (plain.matches()) {
-            CounterName.of(plain.group(1)).ifPresent(name -> own.put(name, value));
-          }
-        });
+    counters.forEach((label, value) -> {
+      Matcher node = NODE.matcher(label);
+      Matcher link = LINK.matcher(label);
+      Matcher plain = OWN.matcher(label);
+      if (node.matches()) {
+        Map<CounterName, Long> row =
+            nodes.computeIfAbsent(Integer.valueOf(node.group(1)), id -> new TreeMap<>());
+        CounterName.of(node.group(2)).ifPresent(name -> row.put(name, value));
+      } else if (link.matches()) {
+        Map<CounterName, Long> row = links.computeIfAbsent(link.group(1), name -> new TreeMap<>());
+        CounterName.of(link.group(2)).ifPresent(name -> row.put(name, value));
+      } else if (plain.matches()) {
+        CounterName.of(plain.group(1)).ifPresent(name -> own.put(name, value));
+      }
+    });
     long turnedAtNs = taken(own, CounterName.UPDATED_AT_NS);
     long ageNs = turnedAtNs == 0 ? 0 : Math.max(0, nowNs - turnedAtNs);
     long clockOffsetNs = taken(own, CounterName.CLOCK_OFFSET_NS);
@@ -207,17 +205,14 @@ public record ProcessState(
             .max()
             .orElse(0);
     SortedMap<Integer, NodeStatus> states = new TreeMap<>();
-    nodes.forEach(
-        (id, node) -> {
-          node.put(
-              CounterName.LAG, Math.max(0, mostHeld - node.getOrDefault(CounterName.APPLIED, 0L)));
-          node.put(
-              CounterName.SILENT_NS, aged(node.getOrDefault(CounterName.SILENT_NS, 0L), ageNs));
-          if (node.getOrDefault(CounterName.ROLE, 0L) == 0) {
-            FROM_HEARTBEATS.forEach(name -> node.replace(name, NodeStatus.NO_VALUE));
-          }
-          states.put(id, NodeStatus.ofHeard(node));
-        });
+    nodes.forEach((id, node) -> {
+      node.put(CounterName.LAG, Math.max(0, mostHeld - node.getOrDefault(CounterName.APPLIED, 0L)));
+      node.put(CounterName.SILENT_NS, aged(node.getOrDefault(CounterName.SILENT_NS, 0L), ageNs));
+      if (node.getOrDefault(CounterName.ROLE, 0L) == 0) {
+        FROM_HEARTBEATS.forEach(name -> node.replace(name, NodeStatus.NO_VALUE));
+      }
+      states.put(id, NodeStatus.ofHeard(node));
+    });
     return states;
   }
 

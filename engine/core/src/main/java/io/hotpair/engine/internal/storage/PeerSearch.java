@@ -62,11 +62,10 @@ final class PeerSearch {
               listener.poll();
             });
       } finally {
-        process.call(
-            () -> {
-              listener.close();
-              return null;
-            });
+        process.call(() -> {
+          listener.close();
+          return null;
+        });
       }
     }
     try (ControlListener listener = listen(probe, cluster)) {

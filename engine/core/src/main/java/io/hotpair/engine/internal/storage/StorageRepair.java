@@ -144,19 +144,18 @@ public final class StorageRepair {
 
   private boolean setAside(String cause) {
     Optional<Path> kept = port.setAsideIfPeerServes(DERIVED);
-    kept.ifPresent(
-        path -> {
-          log.event("repairing", "keptIn", path.toString(), "message", cause);
-          log.notices()
-              .report(
-                  NoticeCode.STORAGE_REPAIRED,
-                  NOTICE,
-                  "This node's files were corrupt, so it copies the primary's data. Nothing is"
-                      + " lost. Check its disk. The old files are in "
-                      + path
-                      + ". Cause: "
-                      + cause);
-        });
+    kept.ifPresent(path -> {
+      log.event("repairing", "keptIn", path.toString(), "message", cause);
+      log.notices()
+          .report(
+              NoticeCode.STORAGE_REPAIRED,
+              NOTICE,
+              "This node's files were corrupt, so it copies the primary's data. Nothing is"
+                  + " lost. Check its disk. The old files are in "
+                  + path
+                  + ". Cause: "
+                  + cause);
+    });
     return kept.isPresent();
   }
 

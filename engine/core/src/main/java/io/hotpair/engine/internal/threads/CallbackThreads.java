@@ -43,10 +43,9 @@ public final class CallbackThreads {
    */
   public static boolean isExiting(Thread thread) {
     return Arrays.stream(thread.getStackTrace())
-        .anyMatch(
-            frame ->
-                frame.getMethodName().equals("exit")
-                    && frame.getClassName().equals(Runtime.class.getName()));
+        .anyMatch(frame ->
+            frame.getMethodName().equals("exit")
+                && frame.getClassName().equals(Runtime.class.getName()));
   }
 
   /**

@@ -40,12 +40,11 @@ final class ScratchCluster implements AutoCloseable {
   /** Tells the scratch threads from the real ones in a thread dump. */
   private static final ThreadFactory THREADS =
       task ->
-          new Thread(
-              () -> {
-                Thread thread = Thread.currentThread();
-                thread.setName("warm-up-" + thread.getName());
-                task.run();
-              });
+          new Thread(() -> {
+            Thread thread = Thread.currentThread();
+            thread.setName("warm-up-" + thread.getName());
+            task.run();
+          });
 
   private final Settings settings;
   private final Path directory;

@@ -23,13 +23,12 @@ final class Deciders {
 
   /** Serves {@code hotpair switch}. */
   static Future<String> onSwitch(OperatorQueue operators, SwitchRequests.Step step, String site) {
-    return operators.query(
-        (protocol, nowNs) ->
-            switch (step) {
-              case PLAN -> protocol.sites().plan(site, nowNs);
-              case BEGIN -> protocol.sites().switchTo(site, nowNs);
-              case ACTIVE -> protocol.sites().settledSite();
-            });
+    return operators.query((protocol, nowNs) ->
+        switch (step) {
+          case PLAN -> protocol.sites().plan(site, nowNs);
+          case BEGIN -> protocol.sites().switchTo(site, nowNs);
+          case ACTIVE -> protocol.sites().settledSite();
+        });
   }
 
   /** Serves {@code hotpair promote}. */
@@ -37,12 +36,10 @@ final class Deciders {
     @Override
     public Future<Plan> plan(long nodes) {
       int nodeId = nodes == 0 ? -1 : Long.numberOfTrailingZeros(nodes);
-      return operators.query(
-          (protocol, nowNs) -> {
-            PromotionPlan plan = protocol.planPromotion(nodeId, nowNs);
-            return new Plan(
-                1L << plan.chosen().nodeId(), plan.version(), OperatorTexts.describe(plan));
-          });
+      return operators.query((protocol, nowNs) -> {
+        PromotionPlan plan = protocol.planPromotion(nodeId, nowNs);
+        return new Plan(1L << plan.chosen().nodeId(), plan.version(), OperatorTexts.describe(plan));
+      });
     }
 
     @Override
@@ -62,21 +59,19 @@ final class Deciders {
 
     @Override
     public Future<Plan> plan(long nodes) {
-      return operators.query(
-          (protocol, nowNs) -> {
-            String text = protocol.history().plan(nowNs);
-            return new Plan(0, protocol.view().version(), text);
-          });
+      return operators.query((protocol, nowNs) -> {
+        String text = protocol.history().plan(nowNs);
+        return new Plan(0, protocol.view().version(), text);
+      });
     }
 
     @Override
     public Future<String> confirm(long nodes, long version) {
       return operators
           .query((protocol, nowNs) -> protocol.history().keep(version, nowNs))
-          .thenCompose(
-              timeline ->
-                  operators.askUntilDone(
-                      (protocol, nowNs) -> protocol.history().isStored(timeline), UNCONFIRMED))
+          .thenCompose(timeline ->
+              operators.askUntilDone(
+                  (protocol, nowNs) -> protocol.history().isStored(timeline), UNCONFIRMED))
           .thenApply(OperatorTexts::kept);
     }
   }
@@ -85,12 +80,11 @@ final class Deciders {
   record Acceptances(OperatorQueue operators) implements Decider {
     @Override
     public Future<Plan> plan(long nodes) {
-      return operators.query(
-          (protocol, nowNs) -> {
-            AcceptancePlan plan = protocol.planAcceptance(Set.copyOf(idsOf(nodes)));
-            long moved = plan.nodes().stream().mapToLong(node -> 1L << node.nodeId()).sum();
-            return new Plan(moved, plan.version(), OperatorTexts.describe(plan));
-          });
+      return operators.query((protocol, nowNs) -> {
+        AcceptancePlan plan = protocol.planAcceptance(Set.copyOf(idsOf(nodes)));
+        long moved = plan.nodes().stream().mapToLong(node -> 1L << node.nodeId()).sum();
+        return new Plan(moved, plan.version(), OperatorTexts.describe(plan));
+      });
     }
 
     @Override
@@ -102,16 +96,14 @@ final class Deciders {
                   .map(nodeId -> new OperatorDecision(Kind.ACCEPT, nodeId, version))
                   .toList();
       return operators
-          .ask(
-              (protocol, nowNs) -> {
-                protocol.planAcceptance(Set.copyOf(idsOf(nodes))); // Accept all or none.
-                decisions.forEach(decision -> protocol.confirm(decision, nowNs));
-              })
-          .thenApply(
-              view ->
-                  decisions.stream()
-                      .map(decision -> OperatorTexts.done(decision, view))
-                      .collect(Collectors.joining("\n")));
+          .ask((protocol, nowNs) -> {
+            protocol.planAcceptance(Set.copyOf(idsOf(nodes))); // Accept all or none.
+            decisions.forEach(decision -> protocol.confirm(decision, nowNs));
+          })
+          .thenApply(view ->
+              decisions.stream()
+                  .map(decision -> OperatorTexts.done(decision, view))
+                  .collect(Collectors.joining("\n")));
     }
   }
 

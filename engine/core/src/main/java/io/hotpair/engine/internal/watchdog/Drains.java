@@ -113,11 +113,9 @@ public final class Drains implements Agent {
       return;
     }
     Properties properties = new Properties();
-    drained.forEach(
-        (host, incarnations) ->
-            incarnations.forEach(
-                (component, incarnation) ->
-                    properties.setProperty(host + SEPARATOR + component, incarnation.toString())));
+    drained.forEach((host, incarnations) ->
+        incarnations.forEach((component, incarnation) ->
+            properties.setProperty(host + SEPARATOR + component, incarnation.toString())));
     Path draft = file.resolveSibling(file.getFileName() + ".tmp");
     // Without the fsync, a power failure can leave a file of zeros, which stops the next start.
     try (FileChannel channel = DurableFiles.create(draft)) {

@@ -52,11 +52,10 @@ final class OperatorQueue {
 
   /** Submits an action that takes a single step. Thread-safe. */
   CompletableFuture<View> ask(ObjLongConsumer<WatchdogProtocol> action) {
-    return askUntilDone(
-        (protocol, nowNs) -> {
-          action.accept(protocol, nowNs);
-          return true;
-        });
+    return askUntilDone((protocol, nowNs) -> {
+      action.accept(protocol, nowNs);
+      return true;
+    });
   }
 
   /** Submits work that may take several steps, such as a forced promotion. Thread-safe. */

@@ -265,10 +265,8 @@ public final class ReplicaWiring {
     NodeAdapters adapters = opened(newAdapters(keeper, onDivergence));
     NodeTransport transport = connect(adapters.handlers(), cluster);
     NodeCounters counters =
-        openOnDriver(
-            () ->
-                new NodeCounters(
-                    driver.aeron(), settings.nodeId, group(), topology.nodeIds(), holds));
+        openOnDriver(() ->
+            new NodeCounters(driver.aeron(), settings.nodeId, group(), topology.nodeIds(), holds));
     Upkeep upkeep = new Upkeep(settings, files, node, log);
     NodeMonitor monitor = new NodeMonitor(plan, node, files, clocks, counters, upkeep, activity);
     Agent sequencing = new ReplicaAgent(driver, transport, node, adapters, monitor, failure);
@@ -339,15 +337,14 @@ public final class ReplicaWiring {
 
   private NodeTransport connect(NodeHandlers handlers, ClusterId cluster) {
     NodeTransport transport =
-        openOnDriver(
-            () ->
-                new NodeTransport(
-                    driver,
-                    settings.host.topology(),
-                    settings.nodeId,
-                    handlers,
-                    new FrameRejections(new OtherVersions(log.notices())),
-                    cluster));
+        openOnDriver(() ->
+            new NodeTransport(
+                driver,
+                settings.host.topology(),
+                settings.nodeId,
+                handlers,
+                new FrameRejections(new OtherVersions(log.notices())),
+                cluster));
     output.open(transport, node.protocol());
     node.host().limitClients(driver::lackForClients);
     if (!settings.isObserver) {

@@ -21,11 +21,10 @@ class CompleterTest {
     for (int i = 0; i < 4; i++) {
       CompletableFuture<Integer> future = new CompletableFuture<>();
       continuations.add(
-          future.thenRun(
-              () -> {
-                threads.add(Thread.currentThread());
-                gate.join();
-              }));
+          future.thenRun(() -> {
+            threads.add(Thread.currentThread());
+            gate.join();
+          }));
       completer.complete(future, i, null);
     }
     completer.flush();

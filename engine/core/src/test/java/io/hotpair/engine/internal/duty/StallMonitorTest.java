@@ -104,15 +104,14 @@ class StallMonitorTest {
     for (int call = 0; call < 2; call++) {
       pass(100 * TIMEOUT_CYCLES);
       assertEquals(List.of(), codes());
-      pulse.during(
-          () -> {
-            pass(12 * TIMEOUT_CYCLES);
-            assertEquals(List.of(), codes());
-            pass(1);
-            assertEquals(List.of(NoticeCode.TASK_STALLED), codes());
-            assertEquals(12 * TIMEOUT_NS, taskNs);
-            assertEquals(0, dutyNs);
-          });
+      pulse.during(() -> {
+        pass(12 * TIMEOUT_CYCLES);
+        assertEquals(List.of(), codes());
+        pass(1);
+        assertEquals(List.of(NoticeCode.TASK_STALLED), codes());
+        assertEquals(12 * TIMEOUT_NS, taskNs);
+        assertEquals(0, dutyNs);
+      });
     }
   }
 

@@ -95,10 +95,9 @@ class DutyThreadTest {
         assertThrows(
             RuntimeException.class,
             () ->
-                thread.call(
-                    () -> {
-                      throw trouble;
-                    })));
+                thread.call(() -> {
+                  throw trouble;
+                })));
   }
 
   @Test

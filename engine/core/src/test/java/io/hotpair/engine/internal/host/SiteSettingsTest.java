@@ -35,14 +35,14 @@ class SiteSettingsTest {
       delimiter = '|',
       textBlock =
           """
-      a = 0 1 watchdog-0, b = 5                | add watchdog-1
-      a = 0 1 watchdog-0, b = 1 5 watchdog-1   | names '1' twice
-      a = 0 1 watchdog-0, b = 2 watchdog-1     | names '2'
-      a = 0 1 watchdog-0 b = 5 watchdog-1      | must have two sites
-      a = 0 1 watchdog-0, a = 5 watchdog-1     | must have two sites
-      a = 0 watchdog-0, b = 1, c = 5 watchdog-1 | must have two sites
-      a = 0 1 5 watchdog-0, b = watchdog-1     | gives b no node
-      """)
+          a = 0 1 watchdog-0, b = 5                | add watchdog-1
+          a = 0 1 watchdog-0, b = 1 5 watchdog-1   | names '1' twice
+          a = 0 1 watchdog-0, b = 2 watchdog-1     | names '2'
+          a = 0 1 watchdog-0 b = 5 watchdog-1      | must have two sites
+          a = 0 1 watchdog-0, a = 5 watchdog-1     | must have two sites
+          a = 0 watchdog-0, b = 1, c = 5 watchdog-1 | must have two sites
+          a = 0 1 5 watchdog-0, b = watchdog-1     | gives b no node
+          """)
   void shouldNameAMistake(String text, String expected) {
     assertContains(refusal(HOSTS.with(Setting.SITES, text)), expected);
   }

@@ -10,11 +10,10 @@ class SystemClockTest {
   @Test
   void shouldNotRunAheadAfterAPauseInItsReading() {
     SystemClock clock =
-        new SystemClock(
-            () -> {
-              LockSupport.parkNanos(1_000_000);
-              return SystemEpochNanoClock.INSTANCE.nanoTime();
-            });
+        new SystemClock(() -> {
+          LockSupport.parkNanos(1_000_000);
+          return SystemEpochNanoClock.INSTANCE.nanoTime();
+        });
     clock.nanoTime();
 
     for (int i = 0; i < 100; i++) {

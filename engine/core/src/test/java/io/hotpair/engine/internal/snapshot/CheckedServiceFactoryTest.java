@@ -47,10 +47,9 @@ class CheckedServiceFactoryTest {
   void shouldLaunchIfOnlyTheSecondInstanceCannotBeCreated() {
     OutOfMemoryError failure = new OutOfMemoryError("Java heap space");
     CheckedServiceFactory factory =
-        new CheckedServiceFactory(
-            () -> {
-              throw failure;
-            });
+        new CheckedServiceFactory(() -> {
+          throw failure;
+        });
     assertSame(bean, factory.launch(bean));
     assertSame(failure, factory.probeFailure());
   }

@@ -63,28 +63,26 @@ class SharedStateCheckTest {
 
   @Test
   void shouldAcceptAStatelessServiceWithASharedMetric() {
-    launch(
-            () ->
-                new Counter(store, log) {
-                  @Override
-                  public void writeSnapshot(SnapshotOutput output) {}
-                })
+    launch(() ->
+            new Counter(store, log) {
+              @Override
+              public void writeSnapshot(SnapshotOutput output) {}
+            })
         .onOperation(null, null);
     checkScratch();
   }
 
   @Test
   void shouldRefuseASharedStoreForGoodOnceTheSnapshotShowsIt() {
-    launch(
-        () ->
-            new Counter(store, log) {
-              private final MutableDirectBuffer frame = new ExpandableArrayBuffer();
+    launch(() ->
+        new Counter(store, log) {
+          private final MutableDirectBuffer frame = new ExpandableArrayBuffer();
 
-              @Override
-              MutableDirectBuffer frame() {
-                return frame;
-              }
-            });
+          @Override
+          MutableDirectBuffer frame() {
+            return frame;
+          }
+        });
     store.set(1);
     assertRefused("not empty", this::check);
     store.set(0);
@@ -93,14 +91,13 @@ class SharedStateCheckTest {
 
   @Test
   void shouldRefuseAPartlySharedStateThatTheDigestShows() {
-    launch(
-        () ->
-            new Counter(store, new ArrayList<>()) {
-              @Override
-              public long digest() {
-                return total.get();
-              }
-            });
+    launch(() ->
+        new Counter(store, new ArrayList<>()) {
+          @Override
+          public long digest() {
+            return total.get();
+          }
+        });
     check();
     store.set(1);
     assertRefused("not empty", this::check);
@@ -114,14 +111,13 @@ class SharedStateCheckTest {
 
   @Test
   void shouldLaunchIfTheEmptyServiceThrows() {
-    launch(
-        () ->
-            new Counter(null, log) {
-              @Override
-              public long digest() {
-                throw new AssertionError();
-              }
-            });
+    launch(() ->
+        new Counter(null, log) {
+          @Override
+          public long digest() {
+            throw new AssertionError();
+          }
+        });
     checkScratch();
   }
 

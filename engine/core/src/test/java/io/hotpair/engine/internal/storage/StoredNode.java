@@ -214,17 +214,16 @@ final class StoredNode implements AutoCloseable {
   /** Applies operations, and returns the sequence of the last one. */
   long add(int count) {
     for (int i = 0; i < count; i++) {
-      receive(
-          () ->
-              node.ingress()
-                  .operations()
-                  .onOffer(
-                      ClientPath.DIRECT,
-                      session,
-                      ++clientSequence,
-                      new UnsafeBuffer(new byte[1]),
-                      0,
-                      1));
+      receive(() ->
+          node.ingress()
+              .operations()
+              .onOffer(
+                  ClientPath.DIRECT,
+                  session,
+                  ++clientSequence,
+                  new UnsafeBuffer(new byte[1]),
+                  0,
+                  1));
     }
     return node.applied();
   }

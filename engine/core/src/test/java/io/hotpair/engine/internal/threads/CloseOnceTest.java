@@ -37,12 +37,11 @@ class CloseOnceTest {
     List<FutureTask<String>> callers = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
       FutureTask<String> caller =
-          new FutureTask<>(
-              () -> {
-                Thread.currentThread().interrupt();
-                closer.close();
-                return releases.get() + " release, interrupted " + Thread.interrupted();
-              });
+          new FutureTask<>(() -> {
+            Thread.currentThread().interrupt();
+            closer.close();
+            return releases.get() + " release, interrupted " + Thread.interrupted();
+          });
       callers.add(caller);
       Thread thread = new Thread(caller);
       thread.start();
@@ -79,11 +78,10 @@ class CloseOnceTest {
   void shouldNotWaitForItselfWhenTheReleaseClosesAgain() {
     AtomicReference<CloseOnce> closer = new AtomicReference<>();
     closer.set(
-        new CloseOnce(
-            () -> {
-              closer.get().close();
-              releases.incrementAndGet();
-            }));
+        new CloseOnce(() -> {
+          closer.get().close();
+          releases.incrementAndGet();
+        }));
     closer.get().close();
     assertEquals(1, releases.get());
   }
@@ -92,11 +90,10 @@ class CloseOnceTest {
   void shouldReleaseOnlyAfterTheCallInProgressHasReturned() {
     UseGuard guard = new UseGuard();
     CloseOnce closer =
-        new CloseOnce(
-            () -> {
-              guard.awaitIdle();
-              releases.incrementAndGet();
-            });
+        new CloseOnce(() -> {
+          guard.awaitIdle();
+          releases.incrementAndGet();
+        });
     assertTrue(guard.enter());
     guard.shut();
     closer.closeWithin(1);

@@ -21,16 +21,16 @@ class RestoredRegisterTest {
       delimiter = '|',
       textBlock =
           """
-      0 | ''                                   | '' | [0, 1, 2]
-      0 | ''                                   | b  | [0, 1, 2]
-      0 | a = 0 1 watchdog-0, b = 2 watchdog-1 | '' | [0, 1]
-      1 | a = 0 1 watchdog-0, b = 2 watchdog-1 | '' | []
-      0 | a = 0 1 watchdog-0, b = 2 watchdog-1 | a  | [0, 1]
-      0 | a = 0 1 watchdog-0, b = 2 watchdog-1 | b  | []
-      1 | a = 0 1 watchdog-0, b = 2 watchdog-1 | b  | [2]
-      1 | a = 0 1 watchdog-1, b = 2 watchdog-0 | a  | [0, 1]
-      0 | a = 0 1 watchdog-0 watchdog-1, b = 2 | b  | [2]
-      """)
+          0 | ''                                   | '' | [0, 1, 2]
+          0 | ''                                   | b  | [0, 1, 2]
+          0 | a = 0 1 watchdog-0, b = 2 watchdog-1 | '' | [0, 1]
+          1 | a = 0 1 watchdog-0, b = 2 watchdog-1 | '' | []
+          0 | a = 0 1 watchdog-0, b = 2 watchdog-1 | a  | [0, 1]
+          0 | a = 0 1 watchdog-0, b = 2 watchdog-1 | b  | []
+          1 | a = 0 1 watchdog-0, b = 2 watchdog-1 | b  | [2]
+          1 | a = 0 1 watchdog-1, b = 2 watchdog-0 | a  | [0, 1]
+          0 | a = 0 1 watchdog-0 watchdog-1, b = 2 | b  | [2]
+          """)
   void shouldGiveOnlyOneWatchdogAViewOfOneSite(
       int watchdogId, String sites, String site, String members) throws IOException {
     Settings settings =

@@ -89,12 +89,11 @@ final class WatchdogRig implements AutoCloseable {
     driver
         .aeron()
         .countersReader()
-        .forEach(
-            (counterId, typeId, key, text) -> {
-              if (text.equals("hotpair watchdog: " + label)) {
-                value[0] = driver.aeron().countersReader().getCounterValue(counterId);
-              }
-            });
+        .forEach((counterId, typeId, key, text) -> {
+          if (text.equals("hotpair watchdog: " + label)) {
+            value[0] = driver.aeron().countersReader().getCounterValue(counterId);
+          }
+        });
     return value[0];
   }
 

@@ -138,12 +138,11 @@ class WatchdogTest {
   @Test
   void shouldForceANodeOnRequest() throws Exception {
     HeartbeatingNode b = startNode(1, 6);
-    runUntil(
-        () -> {
-          CompletableFuture<View> answer = rig.watchdog.force(1);
-          rig.turn();
-          return !answer.isCompletedExceptionally();
-        });
+    runUntil(() -> {
+      CompletableFuture<View> answer = rig.watchdog.force(1);
+      rig.turn();
+      return !answer.isCompletedExceptionally();
+    });
     runUntil(() -> b.view.version() != 0);
     assertEquals(view(1, 1, b).members(), b.view.members());
     CompletableFuture<View> refused = rig.watchdog.force(0);
@@ -160,12 +159,11 @@ class WatchdogTest {
     runUntil(() -> a.askFor(b));
     runUntil(() -> a.view.version() == 2 && b.view.version() == 2);
     AtomicReference<CompletableFuture<View>> answer = new AtomicReference<>();
-    runUntil(
-        () -> {
-          answer.set(rig.watchdog.move(0, 1));
-          rig.turn();
-          return !answer.get().isCompletedExceptionally();
-        });
+    runUntil(() -> {
+      answer.set(rig.watchdog.move(0, 1));
+      rig.turn();
+      return !answer.get().isCompletedExceptionally();
+    });
     assertEquals(3, rig.watchdog.view().version());
     assertFalse(answer.get().isDone());
     runUntil(answer.get()::isDone);

@@ -55,10 +55,8 @@ public final class ClusterFinder {
     return found.size()
         + " clusters respond at this address, so the client uses none of them: "
         + found.entrySet().stream()
-            .map(
-                pair ->
-                    String.format(
-                        Locale.ROOT, "cluster %016x at %s", pair.getKey(), pair.getValue()))
+            .map(pair ->
+                String.format(Locale.ROOT, "cluster %016x at %s", pair.getKey(), pair.getValue()))
             .collect(Collectors.joining(", "))
         + ". Give each cluster its own name, multicast group or ports, and configure this client"
         + " for the right one";

@@ -33,15 +33,14 @@ public record Sites(List<Site> all) {
     return all.stream()
         .filter(site -> site.name().equals(name))
         .findAny()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "there is no site '"
-                        + name
-                        + "', only "
-                        + all.get(0).name()
-                        + " and "
-                        + all.get(1).name()));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "there is no site '"
+                    + name
+                    + "', only "
+                    + all.get(0).name()
+                    + " and "
+                    + all.get(1).name()));
   }
 
   public Site other(Site site) {

@@ -66,13 +66,12 @@ public final class LinkHolds {
     links =
         names.stream()
             .distinct()
-            .map(
-                name ->
-                    new LinkHold(
-                        name,
-                        name.substring(0, name.indexOf(ARROW)),
-                        newFollowerId(name, 0),
-                        capacities))
+            .map(name ->
+                new LinkHold(
+                    name,
+                    name.substring(0, name.indexOf(ARROW)),
+                    newFollowerId(name, 0),
+                    capacities))
             .toList();
     maxLinks = links.size() + maxUndeclared;
     this.onUndeclared = onUndeclared;

@@ -387,11 +387,10 @@ public final class OutputSender {
   /** A subscriber needs no further resources if another one is served at its address (G3). */
   private boolean sharesStream(FollowRequest request) {
     return subscribers.stream()
-        .anyMatch(
-            other ->
-                other.refusal == null
-                    && other.latest.responseStreamId() == request.responseStreamId()
-                    && other.latest.responseChannel().equals(request.responseChannel()));
+        .anyMatch(other ->
+            other.refusal == null
+                && other.latest.responseStreamId() == request.responseStreamId()
+                && other.latest.responseChannel().equals(request.responseChannel()));
   }
 
   /**

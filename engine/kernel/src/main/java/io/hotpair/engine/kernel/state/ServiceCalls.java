@@ -253,12 +253,11 @@ final class ServiceCalls {
 
   void readSnapshot(SnapshotInput snapshot) {
     SnapshotInput frames = input.of(snapshot);
-    service.readSnapshot(
-        handler -> {
-          boolean hasFrame = frames.poll(handler);
-          restoredFrames.lazySet(restoredFrames.get() + (hasFrame ? 1 : 0));
-          return hasFrame;
-        });
+    service.readSnapshot(handler -> {
+      boolean hasFrame = frames.poll(handler);
+      restoredFrames.lazySet(restoredFrames.get() + (hasFrame ? 1 : 0));
+      return hasFrame;
+    });
   }
 
   long restoredFrames() {

@@ -65,11 +65,10 @@ public final class ServiceInput implements Operation {
     ServiceInput frames = new ServiceInput(ByteBuffer::allocate);
     frames.onOutsideRead = onOutsideRead;
     return handler ->
-        snapshot.poll(
-            (buffer, offset, frameLength) -> {
-              frames.load("snapshot frame", buffer, offset, frameLength);
-              handler.frame(frames.buffer(), OFFSET, frameLength);
-            });
+        snapshot.poll((buffer, offset, frameLength) -> {
+          frames.load("snapshot frame", buffer, offset, frameLength);
+          handler.frame(frames.buffer(), OFFSET, frameLength);
+        });
   }
 
   /** Copies bytes to {@link #offset} in {@link #buffer}. */

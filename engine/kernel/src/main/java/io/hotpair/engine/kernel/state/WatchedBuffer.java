@@ -37,14 +37,13 @@ final class WatchedBuffer extends UnsafeBuffer {
 
   private static String reader() {
     return StackWalker.getInstance()
-        .walk(
-            frames ->
-                frames
-                    .filter(frame -> !frame.getClassName().equals(WatchedBuffer.class.getName()))
-                    .filter(frame -> !frame.getClassName().startsWith("org.agrona."))
-                    .map(frame -> frame.toStackTraceElement().toString())
-                    .findFirst()
-                    .orElseThrow());
+        .walk(frames ->
+            frames
+                .filter(frame -> !frame.getClassName().equals(WatchedBuffer.class.getName()))
+                .filter(frame -> !frame.getClassName().startsWith("org.agrona."))
+                .map(frame -> frame.toStackTraceElement().toString())
+                .findFirst()
+                .orElseThrow());
   }
 
   /** Another buffer calls this before it copies from this buffer. */

@@ -141,11 +141,10 @@ final class OperatorActions {
   Blocker requireBlocker() {
     WatchdogState state = roles.machine().state();
     return blocker()
-        .orElseThrow(
-            () ->
-                state.hasDeadline()
-                    ? new IllegalStateException(OperatorTexts.notBlocked(state))
-                    : new SpentDecisionException(OperatorTexts.notBlocked(state)));
+        .orElseThrow(() ->
+            state.hasDeadline()
+                ? new IllegalStateException(OperatorTexts.notBlocked(state))
+                : new SpentDecisionException(OperatorTexts.notBlocked(state)));
   }
 
   /** See {@link WatchdogProtocol#confirm}. */

@@ -123,7 +123,8 @@ public final class SiteActions {
           2. One of them becomes primary. Clients pause for a few round trips.
           3. The nodes of %1$s leave the view, and follow.
           4. %6$s
-        Nothing is lost.%7$s""",
+        Nothing is lost.%7$s\
+        """,
         active.name(),
         site.name(),
         lag.records(),

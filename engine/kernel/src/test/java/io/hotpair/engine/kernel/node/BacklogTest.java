@@ -44,14 +44,13 @@ class BacklogTest {
 
   /** Offers operations until the ring takes no more from clients. */
   private void fill() {
-    primary.hear(
-        ingress -> {
-          while (ingress
-              .operations()
-              .onOffer(ClientPath.DIRECT, BUSY, offered + 1, OPERATION, 0, OPERATION.capacity())) {
-            offered++;
-          }
-        });
+    primary.hear(ingress -> {
+      while (ingress
+          .operations()
+          .onOffer(ClientPath.DIRECT, BUSY, offered + 1, OPERATION, 0, OPERATION.capacity())) {
+        offered++;
+      }
+    });
     primary.node.onDuty(primary.nowNs);
   }
 

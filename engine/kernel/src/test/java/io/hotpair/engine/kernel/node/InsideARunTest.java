@@ -57,20 +57,19 @@ class InsideARunTest {
           .putShort((short) operation.capacity())
           .put(operation.byteArray());
     }
-    primary.hear(
-        ingress ->
-            assertEquals(
-                count,
-                ingress
-                    .operations()
-                    .onOffers(
-                        ClientPath.DIRECT,
-                        SESSION,
-                        first,
-                        count,
-                        new UnsafeBuffer(batch),
-                        0,
-                        batch.capacity())));
+    primary.hear(ingress ->
+        assertEquals(
+            count,
+            ingress
+                .operations()
+                .onOffers(
+                    ClientPath.DIRECT,
+                    SESSION,
+                    first,
+                    count,
+                    new UnsafeBuffer(batch),
+                    0,
+                    batch.capacity())));
     primary.pass(LonePrimary.TURN_NS);
   }
 

@@ -401,17 +401,11 @@ public final class LonePrimary implements AutoCloseable {
   }
 
   public void offer(long sessionId, long clientSequence, DirectBuffer operation) {
-    hear(
-        ingress ->
-            ingress
-                .operations()
-                .onOffer(
-                    ClientPath.DIRECT,
-                    sessionId,
-                    clientSequence,
-                    operation,
-                    0,
-                    operation.capacity()));
+    hear(ingress ->
+        ingress
+            .operations()
+            .onOffer(
+                ClientPath.DIRECT, sessionId, clientSequence, operation, 0, operation.capacity()));
   }
 
   /** Advances time over four duty cycles. */

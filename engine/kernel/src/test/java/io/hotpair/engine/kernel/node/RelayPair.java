@@ -158,11 +158,10 @@ public final class RelayPair implements AutoCloseable {
   }
 
   private void later(Runnable onStandby) {
-    toStandby.add(
-        () -> {
-          onStandby.run();
-          return true;
-        });
+    toStandby.add(() -> {
+      onStandby.run();
+      return true;
+    });
   }
 
   private Object fromStandby(String message, Object... parts) {
@@ -254,17 +253,11 @@ public final class RelayPair implements AutoCloseable {
 
   public void offer(long sessionId, long clientSequence) {
     UnsafeBuffer operation = ScriptedService.operation(0, 0);
-    send(
-        ingress ->
-            ingress
-                .operations()
-                .onOffer(
-                    ClientPath.DIRECT,
-                    sessionId,
-                    clientSequence,
-                    operation,
-                    0,
-                    operation.capacity()));
+    send(ingress ->
+        ingress
+            .operations()
+            .onOffer(
+                ClientPath.DIRECT, sessionId, clientSequence, operation, 0, operation.capacity()));
   }
 
   public void pass(long ns) {

@@ -140,11 +140,10 @@ final class ScriptedSource implements LinkSubscriber.Port {
                 number,
                 kind == Reply.Kind.OUTPUTS_GONE ? epochOf(number - 1) : rules)
             .payload(payload, 0, payload.capacity());
-    replies.add(
-        () -> {
-          answeringId = fromId;
-          subscriber.onReply(reply);
-        });
+    replies.add(() -> {
+      answeringId = fromId;
+      subscriber.onReply(reply);
+    });
   }
 
   @Override

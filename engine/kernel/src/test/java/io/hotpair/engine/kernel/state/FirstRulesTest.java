@@ -73,17 +73,16 @@ class FirstRulesTest {
   void shouldContinueFromASnapshotOfTheFirstRelease() throws IOException {
     Path path = directory.resolve("state-" + SNAPSHOT_AT);
     try (DataInputStream frames = new DataInputStream(Files.newInputStream(path))) {
-      node.state.readSnapshot(
-          handler -> {
-            try {
-              byte[] frame = new byte[frames.readInt()];
-              frames.readFully(frame);
-              handler.frame(new UnsafeBuffer(frame), 0, frame.length);
-              return true;
-            } catch (IOException e) {
-              throw new UncheckedIOException(e);
-            }
-          });
+      node.state.readSnapshot(handler -> {
+        try {
+          byte[] frame = new byte[frames.readInt()];
+          frames.readFully(frame);
+          handler.frame(new UnsafeBuffer(frame), 0, frame.length);
+          return true;
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+      });
     }
     assertEquals(DIGEST_OF_SNAPSHOT, node.state.digest());
     replay(SNAPSHOT_AT + 1);

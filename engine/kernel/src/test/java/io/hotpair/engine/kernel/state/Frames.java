@@ -11,26 +11,24 @@ public final class Frames {
 
   static List<byte[]> of(ReplicatedState state) {
     List<byte[]> frames = new ArrayList<>();
-    state.writeSnapshot(
-        (buffer, offset, length) -> {
-          byte[] frame = new byte[length];
-          buffer.getBytes(offset, frame);
-          frames.add(frame);
-        });
+    state.writeSnapshot((buffer, offset, length) -> {
+      byte[] frame = new byte[length];
+      buffer.getBytes(offset, frame);
+      frames.add(frame);
+    });
     return frames;
   }
 
   /** Restores a state from a snapshot of another one. */
   public static void copy(ReplicatedState from, ReplicatedState to) {
     Iterator<byte[]> frames = of(from).iterator();
-    to.readSnapshot(
-        handler -> {
-          if (!frames.hasNext()) {
-            return false;
-          }
-          byte[] frame = frames.next();
-          handler.frame(new UnsafeBuffer(frame), 0, frame.length);
-          return true;
-        });
+    to.readSnapshot(handler -> {
+      if (!frames.hasNext()) {
+        return false;
+      }
+      byte[] frame = frames.next();
+      handler.frame(new UnsafeBuffer(frame), 0, frame.length);
+      return true;
+    });
   }
 }

@@ -83,22 +83,20 @@ class LossEpochTest {
         10,
         new BytesOperation().wrap(payload, 0, payload.capacity()).at(5, 1));
     Queue<UnsafeBuffer> frames = new ArrayDeque<>();
-    state.writeSnapshot(
-        (buffer, offset, length) -> {
-          byte[] frame = new byte[length];
-          buffer.getBytes(offset, frame);
-          frames.add(new UnsafeBuffer(frame));
-        });
+    state.writeSnapshot((buffer, offset, length) -> {
+      byte[] frame = new byte[length];
+      buffer.getBytes(offset, frame);
+      frames.add(new UnsafeBuffer(frame));
+    });
 
     ReplicatedState restored = newState(true);
-    restored.readSnapshot(
-        handler -> {
-          UnsafeBuffer frame = frames.poll();
-          if (frame != null) {
-            handler.frame(frame, 0, frame.capacity());
-          }
-          return frame != null;
-        });
+    restored.readSnapshot(handler -> {
+      UnsafeBuffer frame = frames.poll();
+      if (frame != null) {
+        handler.frame(frame, 0, frame.capacity());
+      }
+      return frame != null;
+    });
 
     assertEquals(9, restored.outputStreams().lossEpoch().stated());
   }

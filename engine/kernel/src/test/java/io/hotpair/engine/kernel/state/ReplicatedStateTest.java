@@ -102,11 +102,10 @@ class ReplicatedStateTest {
     ReplicatedState state = applyOperation(withSession(first));
 
     StateRestorer restorer =
-        StateRestorer.intoNew(
-            () -> {
-              assertNull(state.session(1), "the heap need not have room for both states");
-              return second;
-            });
+        StateRestorer.intoNew(() -> {
+          assertNull(state.session(1), "the heap need not have room for both states");
+          return second;
+        });
     restorer.restore(new CopyOf(withSession(new Recorder())), state);
     applyOperation(state);
 

@@ -134,19 +134,17 @@ class SendersTest implements AnswerOutput {
       return;
     }
     Queue<byte[]> frames = new ArrayDeque<>();
-    state.writeSnapshot(
-        (buffer, offset, length) -> {
-          byte[] frame = new byte[length];
-          buffer.getBytes(offset, frame);
-          frames.add(frame);
-        });
+    state.writeSnapshot((buffer, offset, length) -> {
+      byte[] frame = new byte[length];
+      buffer.getBytes(offset, frame);
+      frames.add(frame);
+    });
     state = new ReplicatedState(new Service(), this, WINDOW);
-    state.readSnapshot(
-        handler -> {
-          byte[] frame = frames.remove();
-          handler.frame(new UnsafeBuffer(frame), 0, frame.length);
-          return true;
-        });
+    state.readSnapshot(handler -> {
+      byte[] frame = frames.remove();
+      handler.frame(new UnsafeBuffer(frame), 0, frame.length);
+      return true;
+    });
   }
 
   private void expect(String... expected) {

@@ -199,14 +199,13 @@ class ServiceBuffersTest {
   private void restore() {
     Queue<byte[]> frames = new ArrayDeque<>();
     state.writeSnapshot((buffer, offset, length) -> frames.add(bytesOf(buffer, offset, length)));
-    state.readSnapshot(
-        handler -> {
-          byte[] frame = frames.poll();
-          if (frame != null) {
-            handler.frame(amongOthers(frame), FOREIGN_OFFSET, frame.length);
-          }
-          return frame != null;
-        });
+    state.readSnapshot(handler -> {
+      byte[] frame = frames.poll();
+      if (frame != null) {
+        handler.frame(amongOthers(frame), FOREIGN_OFFSET, frame.length);
+      }
+      return frame != null;
+    });
   }
 
   @Test
@@ -241,18 +240,16 @@ class ServiceBuffersTest {
       ObjIntConsumer<MutableDirectBuffer> writer) {
     start(ReplicatedState.RULES);
     for (int index : new int[] {20, 60_000, 5_000, 20}) {
-      apply(
-          (operation, answer) -> {
-            writer.accept(answer, index);
-            writer.accept(service.outputs.buffer(), index);
-            return 1;
-          });
+      apply((operation, answer) -> {
+        writer.accept(answer, index);
+        writer.accept(service.outputs.buffer(), index);
+        return 1;
+      });
       byte[] answered =
-          apply(
-              (operation, answer) -> {
-                service.outputs.toOwner(1, Outputs.MAX_LENGTH);
-                return 70_000;
-              });
+          apply((operation, answer) -> {
+            service.outputs.toOwner(1, Outputs.MAX_LENGTH);
+            return 70_000;
+          });
       assertArrayEquals(new byte[70_000], answered);
       assertArrayEquals(new byte[Outputs.MAX_LENGTH], published.remove(0));
     }
@@ -265,12 +262,11 @@ class ServiceBuffersTest {
     start(ReplicatedState.RULES);
     for (int index = 0; index < 3; index++) {
       int at = index;
-      apply(
-          (operation, answer) -> {
-            view.putByte(at, (byte) 9);
-            service.outputs.toOwner(1, 3);
-            return 0;
-          });
+      apply((operation, answer) -> {
+        view.putByte(at, (byte) 9);
+        service.outputs.toOwner(1, 3);
+        return 0;
+      });
     }
     assertArrayEquals(new byte[] {0, 0, 9}, published.get(2));
   }
@@ -281,13 +277,12 @@ class ServiceBuffersTest {
     start(ReplicatedState.RULES);
     for (int index = 1; index <= 2; index++) {
       int at = index;
-      apply(
-          (operation, answer) -> {
-            service.outputs.buffer().putByte(at, (byte) 9);
-            service.outputs.toOwner(1, 3);
-            service.outputs.toOwner(2, 3);
-            return 0;
-          });
+      apply((operation, answer) -> {
+        service.outputs.buffer().putByte(at, (byte) 9);
+        service.outputs.toOwner(1, 3);
+        service.outputs.toOwner(2, 3);
+        return 0;
+      });
     }
     assertArrayEquals(new byte[] {5, 9, 0}, published.get(1));
     assertArrayEquals(new byte[] {5, 6, 9}, published.get(3));
@@ -296,11 +291,10 @@ class ServiceBuffersTest {
   @Test
   void shouldClearTheLeftoversOfEarlierRulesOnlyAtTheUpgrade() {
     start(7);
-    apply(
-        (operation, answer) -> {
-          answer.putByte(9_000, (byte) 9);
-          return 0;
-        });
+    apply((operation, answer) -> {
+      answer.putByte(9_000, (byte) 9);
+      return 0;
+    });
     assertEquals(9, apply((operation, answer) -> 9_001)[9_000], "stored digests include this byte");
     state.onRules(new RuleVersions(8, 1));
     assertArrayEquals(new byte[9_001], apply((operation, answer) -> 9_001));

@@ -195,10 +195,8 @@ public final class FakeSite {
       for (long registerId : List.copyOf(questions)) {
         processes.stream()
             .filter(process -> process.isRunning && !process.directory.ignoresPolls())
-            .forEach(
-                process ->
-                    watchdog.onPromise(
-                        process.onQuestion(registerId, askedTimeline, nowNs), nowNs));
+            .forEach(process ->
+                watchdog.onPromise(process.onQuestion(registerId, askedTimeline, nowNs), nowNs));
       }
       questions.clear();
       for (FakeProcess process : List.copyOf(processes)) {

@@ -125,14 +125,13 @@ public record Trial(
 
   private void readSnapshot(ServiceRun run) {
     try (DataInputStream in = StateFrames.open(snapshot)) {
-      run.readSnapshot(
-          handler -> {
-            byte[] frame = StateFrames.read(in);
-            if (frame != null) {
-              handler.frame(new UnsafeBuffer(frame), 0, frame.length);
-            }
-            return frame != null;
-          });
+      run.readSnapshot(handler -> {
+        byte[] frame = StateFrames.read(in);
+        if (frame != null) {
+          handler.frame(new UnsafeBuffer(frame), 0, frame.length);
+        }
+        return frame != null;
+      });
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -84,15 +84,14 @@ record Variation(
             "one core instead of eight",
             "dependence on the number of cores, as in parallel streams",
             "-XX:ActiveProcessorCount=1"));
-    otherJava.ifPresent(
-        home ->
-            all.add(
-                new Variation(
-                    "JDK " + home,
-                    "behavior that differs between Java releases",
-                    List.of(),
-                    home,
-                    Trial.Begin.FIRST)));
+    otherJava.ifPresent(home ->
+        all.add(
+            new Variation(
+                "JDK " + home,
+                "behavior that differs between Java releases",
+                List.of(),
+                home,
+                Trial.Begin.FIRST)));
     all.add(
         of(
             "a second instance in one process",

@@ -19,11 +19,10 @@ final class OrderOption {
   boolean isStrictFor(ServiceKind service, Optional<Path> file, long count, Consumer<String> out) {
     Optional<String> why =
         isGiven ? Optional.of("of --strict-order") : SenderOrder.whyStrict(service, file, count);
-    why.ifPresent(
-        reason ->
-            out.accept(
-                "each change of sender waits for all answers, which limits the rate and counts as latency, because "
-                    + reason));
+    why.ifPresent(reason ->
+        out.accept(
+            "each change of sender waits for all answers, which limits the rate and counts as latency, because "
+                + reason));
     return why.isPresent();
   }
 }

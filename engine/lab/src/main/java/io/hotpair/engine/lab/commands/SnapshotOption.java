@@ -55,12 +55,11 @@ final class SnapshotOption {
     return new SnapshotStore(isOfSnapshots ? directory.resolve("..") : directory)
         .list().stream()
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new CommandException(
-                        "--from-snapshot "
-                            + directory
-                            + " has no snapshot. Run 'hotpair snapshot' on the node, or name a snapshot file"))
+            .orElseThrow(() ->
+                new CommandException(
+                    "--from-snapshot "
+                        + directory
+                        + " has no snapshot. Run 'hotpair snapshot' on the node, or name a snapshot file"))
             .path();
   }
 

@@ -79,12 +79,11 @@ final class DrillClient {
   private LoadPlan prepareLoad(Function<LoadPlan, LoadResult> preliminary) {
     if (warmUp != null) {
       pace =
-          warmUp.run(
-              step -> {
-                LoadResult result = preliminary.apply(step);
-                sentBefore += result.offered();
-                return result;
-              });
+          warmUp.run(step -> {
+            LoadResult result = preliminary.apply(step);
+            sentBefore += result.offered();
+            return result;
+          });
     }
     LoadPlan share = pace.shareOf(plan.clients());
     return share.upTo(Math.max(share.count(), mostCount));

@@ -62,18 +62,15 @@ final class DrillSnapshots {
 
   /** Notices the responses, also of a node that a failover has spared its kill. */
   void poll() {
-    requests.forEach(
-        (node, request) -> {
-          if (!takenAtNs.containsKey(node) && request.isDone()) {
-            takenAtNs.put(node, System.nanoTime());
-            request
-                .failure()
-                .ifPresent(
-                    why ->
-                        failures.add(
-                            node.title() + " could not take a snapshot: " + why + ". " + REMEDY));
-          }
-        });
+    requests.forEach((node, request) -> {
+      if (!takenAtNs.containsKey(node) && request.isDone()) {
+        takenAtNs.put(node, System.nanoTime());
+        request
+            .failure()
+            .ifPresent(why ->
+                failures.add(node.title() + " could not take a snapshot: " + why + ". " + REMEDY));
+      }
+    });
   }
 
   /** Returns whether a node has written a snapshot and read it, if only to test it. */
@@ -112,14 +109,13 @@ final class DrillSnapshots {
     requests.keySet().stream()
         .filter(node -> !takenAtNs.containsKey(node))
         .forEach(node -> problems.add(node.title() + " did not finish its snapshot in time"));
-    takenAtNs.forEach(
-        (node, atNs) -> {
-          if (failures.isEmpty()
-              && node.eventsAfter(atNs).anyMatch(event -> event.is("processStarted"))
-              && node.eventsAfter(atNs).noneMatch(DrillSnapshots::isRestore)) {
-            problems.add(node.title() + " could not start from its snapshot. " + REMEDY);
-          }
-        });
+    takenAtNs.forEach((node, atNs) -> {
+      if (failures.isEmpty()
+          && node.eventsAfter(atNs).anyMatch(event -> event.is("processStarted"))
+          && node.eventsAfter(atNs).noneMatch(DrillSnapshots::isRestore)) {
+        problems.add(node.title() + " could not start from its snapshot. " + REMEDY);
+      }
+    });
     return problems;
   }
 }

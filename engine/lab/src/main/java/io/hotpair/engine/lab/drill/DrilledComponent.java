@@ -123,10 +123,9 @@ public final class DrilledComponent {
       }
       if (!isFaultActive
           && kills.stream()
-              .noneMatch(
-                  kill ->
-                      kill.nodeId() == removal.nodeId()
-                          && kill.incarnation() == removal.incarnation())) {
+              .noneMatch(kill ->
+                  kill.nodeId() == removal.nodeId()
+                      && kill.incarnation() == removal.incarnation())) {
         unplannedRemovals++;
         timeline.onUnplannedRemoval(removal.grant(), removal.nodeId(), removal.wasPrimary());
       }

@@ -215,11 +215,8 @@ final class FaultDriver {
 
   private List<ChildProcess> processes() {
     return names.stream()
-        .map(
-            name ->
-                name.equals(Fault.CLIENT)
-                    ? killableClients.current()
-                    : system.fleet().process(name))
+        .map(name ->
+            name.equals(Fault.CLIENT) ? killableClients.current() : system.fleet().process(name))
         .toList();
   }
 }

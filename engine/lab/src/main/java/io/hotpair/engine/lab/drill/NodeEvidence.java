@@ -107,26 +107,24 @@ record NodeEvidence(
     List<String> problems = new ArrayList<>();
     difference.ifPresent(text -> problems.add(prefix + text));
     long due = Math.min(level, lastSequence);
-    applied.forEach(
-        (letter, last) -> {
-          if (last < due) {
-            problems.add(prefix + "node " + letter + " had applied " + last + " of " + due);
-          }
-        });
-    digests.forEach(
-        (letter, digest) -> {
-          String expected = Long.toHexString(reference.digestAt(applied.get(letter)));
-          if (!digest.equals(expected)) {
-            problems.add(
-                prefix
-                    + "node "
-                    + letter
-                    + "'s digest "
-                    + digest
-                    + " is not the reference run's "
-                    + expected);
-          }
-        });
+    applied.forEach((letter, last) -> {
+      if (last < due) {
+        problems.add(prefix + "node " + letter + " had applied " + last + " of " + due);
+      }
+    });
+    digests.forEach((letter, digest) -> {
+      String expected = Long.toHexString(reference.digestAt(applied.get(letter)));
+      if (!digest.equals(expected)) {
+        problems.add(
+            prefix
+                + "node "
+                + letter
+                + "'s digest "
+                + digest
+                + " is not the reference run's "
+                + expected);
+      }
+    });
     return problems;
   }
 

@@ -51,10 +51,9 @@ public final class PairObserver {
       if (lastGrant == null || event.number("version") >= lastGrant.number("version")) {
         nodeIds.stream()
             .filter(id -> isRemovedBy(event, id))
-            .forEach(
-                id ->
-                    removals.add(
-                        new Removal(event, id, lastGrant.memberIncarnation(id), id == primary())));
+            .forEach(id ->
+                removals.add(
+                    new Removal(event, id, lastGrant.memberIncarnation(id), id == primary())));
         lastGrant = event;
       }
       versions.add(event.number("version"));

@@ -32,9 +32,8 @@ class DiskBoundsTest {
         new SimulationOptions(kind, 2, 1, Set.of(Fault.SHORT_RETENTION), UserService.NONE);
     SimRun sim =
         LongStream.iterate(1, seed -> seed + 1)
-            .mapToObj(
-                seed ->
-                    new SimRun(seed, options, RunLimits.ALL, null, BugInjector.NONE, new Trace(0)))
+            .mapToObj(seed ->
+                new SimRun(seed, options, RunLimits.ALL, null, BugInjector.NONE, new Trace(0)))
             .filter(run -> interval(run) > 0 && interval(run) <= MAX_INTERVAL)
             .filter(run -> settings(run).policy() == RetentionPolicy.DELETE)
             .findFirst()

@@ -187,14 +187,13 @@ class UserServiceTest {
         ", restored from a snapshot)",
         "look for state that writeSnapshot leaves out");
     assertContains(
-        reportOf(
-            () ->
-                new Adder(false) {
-                  @Override
-                  public long digest() {
-                    return hashCode();
-                  }
-                }),
+        reportOf(() ->
+            new Adder(false) {
+              @Override
+              public long digest() {
+                return hashCode();
+              }
+            }),
         "first digest that differs: operation 1 {\"hex\":\"01\"}",
         "look for an identity hash code");
   }
@@ -202,14 +201,13 @@ class UserServiceTest {
   @Test
   void shouldReportAnExceptionThatANodeWouldSurvive() {
     assertContains(
-        reportOf(
-            () ->
-                new Adder(false) {
-                  @Override
-                  public void writeSnapshot(SnapshotOutput output) {
-                    throw new IllegalStateException("not written yet");
-                  }
-                }),
+        reportOf(() ->
+            new Adder(false) {
+              @Override
+              public void writeSnapshot(SnapshotOutput output) {
+                throw new IllegalStateException("not written yet");
+              }
+            }),
         "the service has failed at writeSnapshot",
         "writeSnapshot(UserServiceTest.java:");
   }

@@ -120,9 +120,8 @@ public final class RestoreCommand extends Subcommand {
   private List<Path> addCluster(RestoreContext context) {
     Settings settings = options.settings();
     List<Path> directories = new ArrayList<>(nodes.values());
-    nodes.forEach(
-        (id, directory) ->
-            context.node(settings.with(Setting.NODE_ID, id).with(Setting.DIR, directory)));
+    nodes.forEach((id, directory) ->
+        context.node(settings.with(Setting.NODE_ID, id).with(Setting.DIR, directory)));
     if (watchdog != null) {
       Path directory = watchdog.isEmpty() ? options.directory() : Path.of(watchdog);
       context.watchdog(settings.with(Setting.DIR, directory));

@@ -77,11 +77,10 @@ final class FailoverSteps {
           .filter(sign -> sign.number("node") == primary)
           .mapToLong(sign -> sign.atNs() - Math.max(0, sign.number("silentNs")))
           .min()
-          .ifPresent(
-              atNs -> {
-                lastSignNs = atNs;
-                awaitedVersion = event.number("version");
-              });
+          .ifPresent(atNs -> {
+            lastSignNs = atNs;
+            awaitedVersion = event.number("version");
+          });
       primary = event.number("primary");
       signs.forEach(sign -> step(sign, sign.name(), epoch));
       Map<String, Object> step = step(event, "granted", epoch);

@@ -60,9 +60,8 @@ public final class FeedMonitor {
     metrics.add(Metric.FEED_EMPTIED, labels, (double) counts.emptied());
     counts
         .requests()
-        .forEach(
-            (result, count) ->
-                metrics.add(Metric.FEED_REQUESTS, labels.add("result", result), (double) count));
+        .forEach((result, count) ->
+            metrics.add(Metric.FEED_REQUESTS, labels.add("result", result), (double) count));
     return metrics.text();
   }
 }

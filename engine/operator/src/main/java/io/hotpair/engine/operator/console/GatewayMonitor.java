@@ -102,9 +102,8 @@ public final class GatewayMonitor {
         Metric.GATEWAY_SETTINGS_NOT_APPLIED, labels, gateway.settingsNotice() == null ? 0 : 1);
     gateway
         .certificateSecondsLeft()
-        .forEach(
-            (file, left) ->
-                metrics.add(Metric.GATEWAY_CERTIFICATE, labels.add("file", file), (double) left));
+        .forEach((file, left) ->
+            metrics.add(Metric.GATEWAY_CERTIFICATE, labels.add("file", file), (double) left));
     metrics.add(Metric.GATEWAY_LOGINS, labels, (double) status.logins());
     metrics.add(Metric.GATEWAY_UNAUTHENTICATED, labels, (double) status.unauthenticated());
     metrics.add(Metric.GATEWAY_OPERATIONS, labels, (double) status.operations());
@@ -118,9 +117,8 @@ public final class GatewayMonitor {
         trips.sumSeconds());
     status
         .endings()
-        .forEach(
-            (code, count) ->
-                metrics.add(Metric.GATEWAY_ENDINGS, labels.add("reason", code), (double) count));
+        .forEach((code, count) ->
+            metrics.add(Metric.GATEWAY_ENDINGS, labels.add("reason", code), (double) count));
     return metrics.text();
   }
 }

@@ -160,9 +160,8 @@ final class HostMetrics {
     histogram(Metric.OPERATION_LATENCY, of, times.operations());
     times
         .stages()
-        .forEach(
-            (span, counted) ->
-                histogram(Metric.STAGE_LATENCY, of.add("stage", nameOf(span)), counted));
+        .forEach((span, counted) ->
+            histogram(Metric.STAGE_LATENCY, of.add("stage", nameOf(span)), counted));
   }
 
   static String nameOf(StageTimes.Span span) {
@@ -195,14 +194,13 @@ final class HostMetrics {
     number(Metric.WATCHDOG_OWN_STALLS, of, own, CounterName.OWN_STALLS);
     state
         .nodes()
-        .forEach(
-            (id, node) -> {
-              Labels ofNode = pair.add("node", Integer.toString(id));
-              metrics.add(Metric.WATCHDOG_NODE_SERVING, ofNode, node.isServing() ? 1 : 0);
-              number(Metric.WATCHDOG_NODE_LAG, ofNode, node, CounterName.LAG);
-              seconds(Metric.WATCHDOG_NODE_SILENT, ofNode, node, CounterName.SILENT_NS);
-              seconds(Metric.WATCHDOG_NODE_TIMEOUT, ofNode, node, CounterName.TIMEOUT_NS);
-            });
+        .forEach((id, node) -> {
+          Labels ofNode = pair.add("node", Integer.toString(id));
+          metrics.add(Metric.WATCHDOG_NODE_SERVING, ofNode, node.isServing() ? 1 : 0);
+          number(Metric.WATCHDOG_NODE_LAG, ofNode, node, CounterName.LAG);
+          seconds(Metric.WATCHDOG_NODE_SILENT, ofNode, node, CounterName.SILENT_NS);
+          seconds(Metric.WATCHDOG_NODE_TIMEOUT, ofNode, node, CounterName.TIMEOUT_NS);
+        });
   }
 
   private void number(Metric metric, Labels labels, NodeStatus node, CounterName counter) {

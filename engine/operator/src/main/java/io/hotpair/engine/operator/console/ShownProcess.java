@@ -27,14 +27,13 @@ public record ShownProcess(String name, ProcessState state, Settings settings) {
    */
   public static List<ShownProcess> of(Map<String, Settings> processes) {
     List<ShownProcess> found = new ArrayList<>();
-    processes.forEach(
-        (prefix, settings) -> {
-          for (ProcessState state : ProcessState.of(directoryOf(settings))) {
-            String own = state.process().name();
-            String name = prefix.equals(own) ? own : (prefix + " " + own).strip();
-            found.add(new ShownProcess(name, state, settings));
-          }
-        });
+    processes.forEach((prefix, settings) -> {
+      for (ProcessState state : ProcessState.of(directoryOf(settings))) {
+        String own = state.process().name();
+        String name = prefix.equals(own) ? own : (prefix + " " + own).strip();
+        found.add(new ShownProcess(name, state, settings));
+      }
+    });
     return found;
   }
 

@@ -31,12 +31,11 @@ final class Firewall {
     if (setup.address() instanceof Inet6Address) {
       rules.add(rule("icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert }", "neighbours"));
     }
-    inbound.forEach(
-        (purpose, flows) -> {
-          String protocol = flows.get(0).isTcp() ? "tcp" : "udp";
-          String ports = set(flows, flow -> flow.port() == 0 ? ephemeral : flow.port());
-          rules.add(rule(groups(flows) + protocol + " dport " + ports, purpose));
-        });
+    inbound.forEach((purpose, flows) -> {
+      String protocol = flows.get(0).isTcp() ? "tcp" : "udp";
+      String ports = set(flows, flow -> flow.port() == 0 ? ephemeral : flow.port());
+      rules.add(rule(groups(flows) + protocol + " dport " + ports, purpose));
+    });
     for (Listener listener : Listener.of(setup)) {
       if (listener.isForOtherHosts()) {
         rules.add(rule("tcp dport " + listener.address().getPort(), listener.purpose()));

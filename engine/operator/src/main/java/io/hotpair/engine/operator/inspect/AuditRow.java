@@ -90,14 +90,13 @@ final class AuditRow {
 
   private String json() {
     Json json = new Json();
-    values.forEach(
-        (column, value) -> {
-          if (column == Column.MESSAGE) {
-            json.member(column.key).append(value);
-          } else {
-            json.put(column.key, value);
-          }
-        });
+    values.forEach((column, value) -> {
+      if (column == Column.MESSAGE) {
+        json.member(column.key).append(value);
+      } else {
+        json.put(column.key, value);
+      }
+    });
     return json.toString();
   }
 }

@@ -47,11 +47,10 @@ public record JournalVerification(
     List<SequenceRange> gaps = new ArrayList<>();
     long records = 0;
     try (JournalScan scan = JournalScan.open(directory)) {
-      scan.skipGaps(
-          (from, to) -> {
-            gaps.add(new SequenceRange(from, to));
-            order.onGap();
-          });
+      scan.skipGaps((from, to) -> {
+        gaps.add(new SequenceRange(from, to));
+        order.onGap();
+      });
       try {
         scan.skips(); // verifies their checksum
         while (scan.next()) {

@@ -231,12 +231,11 @@ final class ReplayCommand extends Tool.OfNode {
       return ReplayStart.of(Path.of(snapshot));
     }
     return newestSnapshot()
-        .orElseThrow(
-            () ->
-                new SnapshotException(
-                    directory
-                        + " has no intact snapshot before the requested end that its journal"
-                        + " continues. Give one with --from-snapshot FILE"));
+        .orElseThrow(() ->
+            new SnapshotException(
+                directory
+                    + " has no intact snapshot before the requested end that its journal"
+                    + " continues. Give one with --from-snapshot FILE"));
   }
 
   private Optional<ReplayStart> newestSnapshot() {

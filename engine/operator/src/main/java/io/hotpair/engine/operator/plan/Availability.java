@@ -40,14 +40,13 @@ record Availability(Map<Outage, Share> outages) {
     }
     state
         .next(system)
-        .forEach(
-            (next, rate) -> {
-              boolean isStop =
-                  !next.isServing() && (state.isServing() || state.outage() != next.outage());
-              if (isStop) {
-                add(outages, next.outage(), rate * secondsAYear, 0);
-              }
-            });
+        .forEach((next, rate) -> {
+          boolean isStop =
+              !next.isServing() && (state.isServing() || state.outage() != next.outage());
+          if (isStop) {
+            add(outages, next.outage(), rate * secondsAYear, 0);
+          }
+        });
   }
 
   private static void add(Map<Outage, Share> outages, Outage outage, double times, double seconds) {

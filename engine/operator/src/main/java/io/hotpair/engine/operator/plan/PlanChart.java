@@ -111,13 +111,12 @@ final class PlanChart {
   private void addCurve(Curve curve) {
     String points =
         IntStream.rangeClosed(0, STEPS)
-            .mapToObj(
-                step ->
-                    String.format(
-                        Locale.ROOT,
-                        "%.1f,%.1f",
-                        LEFT + (double) (RIGHT - LEFT) * step / STEPS,
-                        y(curve.nines.get(step))))
+            .mapToObj(step ->
+                String.format(
+                    Locale.ROOT,
+                    "%.1f,%.1f",
+                    LEFT + (double) (RIGHT - LEFT) * step / STEPS,
+                    y(curve.nines.get(step))))
             .collect(Collectors.joining(" "));
     add("<polyline fill='none' stroke='%s' stroke-width='2' points='%s'/>", colour(curve), points);
   }

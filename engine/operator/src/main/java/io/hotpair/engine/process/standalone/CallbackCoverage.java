@@ -61,9 +61,8 @@ public final class CallbackCoverage {
 
   public List<String> unreached() {
     return CALLBACKS.stream()
-        .filter(
-            name ->
-                !reached.contains(name) && types.stream().anyMatch(type -> overrides(type, name)))
+        .filter(name ->
+            !reached.contains(name) && types.stream().anyMatch(type -> overrides(type, name)))
         .toList();
   }
 

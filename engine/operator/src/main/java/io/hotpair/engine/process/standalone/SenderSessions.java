@@ -216,17 +216,15 @@ public final class SenderSessions {
 
   public void readSnapshot(SnapshotInput input) {
     sessions.clear();
-    input.poll(
-        (frame, offset, length) -> {
-          List<String> lines = frame.getStringWithoutLengthAscii(offset, length).lines().toList();
-          lastId = Long.parseLong(lines.get(0));
-          for (String line : lines.subList(1, lines.size())) {
-            String[] fields = line.split(",", -1);
-            Sender sender = new Sender(fields[2], fields[3]);
-            long client = Long.parseLong(fields[1]);
-            sessions.put(
-                Key.of(sender, client), new Opened(Long.parseLong(fields[0]), sender, client));
-          }
-        });
+    input.poll((frame, offset, length) -> {
+      List<String> lines = frame.getStringWithoutLengthAscii(offset, length).lines().toList();
+      lastId = Long.parseLong(lines.get(0));
+      for (String line : lines.subList(1, lines.size())) {
+        String[] fields = line.split(",", -1);
+        Sender sender = new Sender(fields[2], fields[3]);
+        long client = Long.parseLong(fields[1]);
+        sessions.put(Key.of(sender, client), new Opened(Long.parseLong(fields[0]), sender, client));
+      }
+    });
   }
 }

@@ -208,12 +208,11 @@ public final class ServiceRun {
 
   /** Resumes from a snapshot. Call this instead of {@link #begin}. */
   public void readSnapshot(SnapshotInput input) {
-    input.poll(
-        (frame, offset, length) -> {
-          number = frame.getLong(offset);
-          sequence = frame.getLong(offset + Long.BYTES);
-          nowNs = frame.getLong(offset + 2 * Long.BYTES);
-        });
+    input.poll((frame, offset, length) -> {
+      number = frame.getLong(offset);
+      sequence = frame.getLong(offset + Long.BYTES);
+      nowNs = frame.getLong(offset + 2 * Long.BYTES);
+    });
     sessions.readSnapshot(input);
     state.readSnapshot(input);
   }

@@ -72,12 +72,11 @@ public final class StateWatch {
   private long snapshotChecksum() {
     CRC32C checksum = new CRC32C();
     try {
-      service.writeSnapshot(
-          (buffer, offset, length) -> {
-            byte[] frame = new byte[length];
-            buffer.getBytes(offset, frame);
-            checksum.update(frame);
-          });
+      service.writeSnapshot((buffer, offset, length) -> {
+        byte[] frame = new byte[length];
+        buffer.getBytes(offset, frame);
+        checksum.update(frame);
+      });
     } catch (RuntimeException e) {
       // The state is unknown, and a tool that needs snapshots reports the failure.
       hasChanged = true;

@@ -295,11 +295,10 @@ abstract class ProofHarness implements SnapshotEvents, JournalSource {
         throw new UnsupportedOperationException("not implemented");
       }
       isRestored = true;
-      input.poll(
-          (frame, offset, length) -> {
-            first = frame.getLong(offset);
-            second = frame.getLong(offset + Long.BYTES);
-          });
+      input.poll((frame, offset, length) -> {
+        first = frame.getLong(offset);
+        second = frame.getLong(offset + Long.BYTES);
+      });
     }
 
     @Override

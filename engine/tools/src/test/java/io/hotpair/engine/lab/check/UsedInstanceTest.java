@@ -96,23 +96,22 @@ class UsedInstanceTest {
   void shouldPassACapacityThatSurvivesClearing() {
     assertEquals(
         Optional.empty(),
-        check(
-            () ->
-                new Clearing() {
-                  private int capacity;
+        check(() ->
+            new Clearing() {
+              private int capacity;
 
-                  @Override
-                  boolean apply(byte id) {
-                    boolean hasChanged = super.apply(id);
-                    capacity = Math.max(capacity, open.size());
-                    return hasChanged;
-                  }
+              @Override
+              boolean apply(byte id) {
+                boolean hasChanged = super.apply(id);
+                capacity = Math.max(capacity, open.size());
+                return hasChanged;
+              }
 
-                  @Override
-                  byte header() {
-                    return (byte) capacity;
-                  }
-                }));
+              @Override
+              byte header() {
+                return (byte) capacity;
+              }
+            }));
   }
 
   @Test
@@ -120,14 +119,13 @@ class UsedInstanceTest {
     AtomicInteger shared = new AtomicInteger();
     assertEquals(
         Optional.empty(),
-        check(
-            () ->
-                new Clearing() {
-                  @Override
-                  boolean apply(byte id) {
-                    return shared.incrementAndGet() % 2 == 0;
-                  }
-                }));
+        check(() ->
+            new Clearing() {
+              @Override
+              boolean apply(byte id) {
+                return shared.incrementAndGet() % 2 == 0;
+              }
+            }));
   }
 
   @Test

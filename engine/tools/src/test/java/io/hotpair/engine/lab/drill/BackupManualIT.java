@@ -220,14 +220,13 @@ class BackupManualIT {
 
   private String[] words(String command) {
     return Stream.of(command.split(" "))
-        .map(
-            word ->
-                switch (word) {
-                  case NODE -> config("node-0");
-                  case "/etc/hotpair/watchdog.properties" -> config("watchdog");
-                  case "RESTORE_ID" -> restoreId;
-                  default -> word.replaceFirst("/(backup|vault)/", directory + "/$1/");
-                })
+        .map(word ->
+            switch (word) {
+              case NODE -> config("node-0");
+              case "/etc/hotpair/watchdog.properties" -> config("watchdog");
+              case "RESTORE_ID" -> restoreId;
+              default -> word.replaceFirst("/(backup|vault)/", directory + "/$1/");
+            })
         .toArray(String[]::new);
   }
 

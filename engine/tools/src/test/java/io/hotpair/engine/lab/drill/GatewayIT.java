@@ -208,12 +208,12 @@ class GatewayIT {
   private void logIn(String login, String trusted) {
     String script =
         """
-    import ssl, sys
-    from hotpair_client import Client, Login
-    port, login, trusted = sys.argv[1:]
-    tls = ssl.create_default_context(cafile=trusted) if trusted else None
-    Client([("127.0.0.1", int(port))], Login(*login.split(":"), tls), connect_timeout=60).close()
-    """;
+        import ssl, sys
+        from hotpair_client import Client, Login
+        port, login, trusted = sys.argv[1:]
+        tls = ssl.create_default_context(cafile=trusted) if trusted else None
+        Client([("127.0.0.1", int(port))], Login(*login.split(":"), tls), connect_timeout=60).close()
+        """;
     Program.of("python3", "-B", "-c", script, ports[0], login, trusted)
         .env("PYTHONPATH", TestFiles.HOME.resolve("docs/gateway").toAbsolutePath())
         .in(directory)

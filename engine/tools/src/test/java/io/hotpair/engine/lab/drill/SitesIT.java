@@ -111,9 +111,8 @@ class SitesIT {
     List<CompletableFuture<Result>> started =
         Stream.concat(EAST.stream(), WEST.stream())
             .map(host -> launch(host, commandWith("doctor") + options))
-            .map(
-                doctor ->
-                    CompletableFuture.supplyAsync(doctor::run, task -> new Thread(task).start()))
+            .map(doctor ->
+                CompletableFuture.supplyAsync(doctor::run, task -> new Thread(task).start()))
             .toList();
     return started.stream().map(CompletableFuture::join).toList();
   }
@@ -131,81 +130,77 @@ class SitesIT {
   @Test
   void shouldGainASiteSwitchBothWaysAndSurviveADisaster() throws IOException {
     assumeTrue(Program.succeeds("python3", "--version"), "needs Python");
-    asClient(
-        () -> {
-          gainWest();
-          switchBothWays();
-          loseEast();
-        });
+    asClient(() -> {
+      gainWest();
+      switchBothWays();
+      loseEast();
+    });
   }
 
   @Test
   void shouldPageForASilentSiteAndForALaggingOne() throws IOException {
     RealPrometheus.assumeAvailable();
-    withBothSites(
-        () -> {
-          processes.start("console", launch(Site.WATCHDOG, "console --port 8420"));
-          RealPrometheus prometheus =
-              closedLater(
-                  new RealPrometheus(
-                      directory, testbed.lab().prefix(Site.WATCHDOG), List.of("127.0.0.1:8420")));
-          prometheus.awaitAnswer("hotpair_site_active == 1", "east", true);
-          prometheus.awaitAnswer("hotpair_site_lag_records == 0", "west", true);
-          for (String panel : RealPrometheus.dashboard()) {
-            if (panel.contains("hotpair_site_")) {
-              prometheus.awaitAnswer(panel, "west", true);
-            }
-          }
-          String silent = RealPrometheus.firing("HotpairInactiveNodeMissing");
-          String behind = RealPrometheus.firing("HotpairSiteBehind");
+    withBothSites(() -> {
+      processes.start("console", launch(Site.WATCHDOG, "console --port 8420"));
+      RealPrometheus prometheus =
+          closedLater(
+              new RealPrometheus(
+                  directory, testbed.lab().prefix(Site.WATCHDOG), List.of("127.0.0.1:8420")));
+      prometheus.awaitAnswer("hotpair_site_active == 1", "east", true);
+      prometheus.awaitAnswer("hotpair_site_lag_records == 0", "west", true);
+      for (String panel : RealPrometheus.dashboard()) {
+        if (panel.contains("hotpair_site_")) {
+          prometheus.awaitAnswer(panel, "west", true);
+        }
+      }
+      String silent = RealPrometheus.firing("HotpairInactiveNodeMissing");
+      String behind = RealPrometheus.firing("HotpairSiteBehind");
 
-          // Without operations there is no lag, so only the heartbeats show the cut.
-          testbed.lab().links(SiteDrill::areDistant, LinkState.CUT);
-          prometheus.awaitAnswer(silent, "alertname", true);
-          assertContains(prometheus.ask(behind), "\"result\":[]");
-          SiteDrill.connectSites(testbed.lab());
-          prometheus.awaitAnswer(silent, "\"result\":[]", true);
+      // Without operations there is no lag, so only the heartbeats show the cut.
+      testbed.lab().links(SiteDrill::areDistant, LinkState.CUT);
+      prometheus.awaitAnswer(silent, "alertname", true);
+      assertContains(prometheus.ask(behind), "\"result\":[]");
+      SiteDrill.connectSites(testbed.lab());
+      prometheus.awaitAnswer(silent, "\"result\":[]", true);
 
-          testbed
-              .lab()
-              .links(
-                  (one, other) ->
-                      SiteDrill.areDistant(one, other)
-                          && one.startsWith("node-")
-                          && other.startsWith("node-"),
-                  LinkState.CUT);
-          submit();
-          prometheus.awaitAnswer(behind, "west", true);
-          assertTrue(
-              prometheus.ask("hotpair_site_lag_records > 0").contains("west"),
-              () -> prometheus.ask("{__name__=~\"up|hotpair_site_lag_records\"}[1m]"));
-          assertContains(prometheus.ask(silent), "\"result\":[]");
-          SiteDrill.connectSites(testbed.lab());
-          prometheus.awaitAnswer(behind, "\"result\":[]", true);
-        });
+      testbed
+          .lab()
+          .links(
+              (one, other) ->
+                  SiteDrill.areDistant(one, other)
+                      && one.startsWith("node-")
+                      && other.startsWith("node-"),
+              LinkState.CUT);
+      submit();
+      prometheus.awaitAnswer(behind, "west", true);
+      assertTrue(
+          prometheus.ask("hotpair_site_lag_records > 0").contains("west"),
+          () -> prometheus.ask("{__name__=~\"up|hotpair_site_lag_records\"}[1m]"));
+      assertContains(prometheus.ask(silent), "\"result\":[]");
+      SiteDrill.connectSites(testbed.lab());
+      prometheus.awaitAnswer(behind, "\"result\":[]", true);
+    });
   }
 
   @Test
   void shouldSendTheInactiveSiteLittleButTheJournal() throws IOException {
-    withBothSites(
-        () -> {
-          long startNs = System.nanoTime();
-          long inactive = datagramsTo("node-2");
-          long watchdog = datagramsTo(WEST_WATCHDOG);
-          for (int i = 0; i < 5_000; i++) {
-            submit();
-          }
-          long toInactive = datagramsTo("node-2") - inactive;
-          long toWatchdog = datagramsTo(WEST_WATCHDOG) - watchdog;
+    withBothSites(() -> {
+      long startNs = System.nanoTime();
+      long inactive = datagramsTo("node-2");
+      long watchdog = datagramsTo(WEST_WATCHDOG);
+      for (int i = 0; i < 5_000; i++) {
+        submit();
+      }
+      long toInactive = datagramsTo("node-2") - inactive;
+      long toWatchdog = datagramsTo(WEST_WATCHDOG) - watchdog;
 
-          // Batches and slow heartbeats follow the clock. Each order would add three datagrams.
-          long limit = 700 * (System.nanoTime() - startNs) / 1_000_000_000;
-          assertTrue(toInactive < limit, toInactive + " datagrams reached an inactive node");
-          assertTrue(toWatchdog < limit, toWatchdog + " datagrams reached a standby watchdog");
-          String caughtUp = "west is 0 records";
-          pair.await(
-              caughtUp, () -> launch(Site.WATCHDOG, "status").run().out().contains(caughtUp));
-        });
+      // Batches and slow heartbeats follow the clock. Each order would add three datagrams.
+      long limit = 700 * (System.nanoTime() - startNs) / 1_000_000_000;
+      assertTrue(toInactive < limit, toInactive + " datagrams reached an inactive node");
+      assertTrue(toWatchdog < limit, toWatchdog + " datagrams reached a standby watchdog");
+      String caughtUp = "west is 0 records";
+      pair.await(caughtUp, () -> launch(Site.WATCHDOG, "status").run().out().contains(caughtUp));
+    });
   }
 
   /** Returns the number of packets that a host has received on its interface to the others. */
@@ -217,61 +212,59 @@ class SitesIT {
 
   @Test
   void shouldKeepTheOldHistoryAfterADeliberateReturn() throws IOException {
-    withBothSites(
-        () -> {
-          client.close();
-          kill(EAST);
-          confirm(WEST_WATCHDOG, commandWith("promote"));
-          pair.await(
-              "west serves",
-              () ->
-                  pair.observer().role(2).equals("primary")
-                      || pair.observer().role(3).equals("primary"));
-          kill(WEST);
-          EAST.forEach(pair.fleet()::start);
-          connect(pair.site().clientSettings());
-          trade("full redundancy", () -> succeeds(Site.WATCHDOG, "status --check"));
+    withBothSites(() -> {
+      client.close();
+      kill(EAST);
+      confirm(WEST_WATCHDOG, commandWith("promote"));
+      pair.await(
+          "west serves",
+          () ->
+              pair.observer().role(2).equals("primary")
+                  || pair.observer().role(3).equals("primary"));
+      kill(WEST);
+      EAST.forEach(pair.fleet()::start);
+      connect(pair.site().clientSettings());
+      trade("full redundancy", () -> succeeds(Site.WATCHDOG, "status --check"));
 
-          assertContains(confirm(Site.WATCHDOG, commandWith("--keep-history")), "kept:");
-          trade("full redundancy", () -> succeeds(Site.WATCHDOG, "status --check"));
-          WEST.forEach(pair.fleet()::start);
+      assertContains(confirm(Site.WATCHDOG, commandWith("--keep-history")), "kept:");
+      trade("full redundancy", () -> succeeds(Site.WATCHDOG, "status --check"));
+      WEST.forEach(pair.fleet()::start);
 
-          trade(
-              "the conflict is reported",
-              () -> run(Site.WATCHDOG, "status").out().contains("TIMELINE_CONFLICT"));
-          submit();
-          assertEquals(sent, count);
-          for (String name : List.of("node-0", "node-1", "node-2", "node-3")) {
-            assertFalse(Files.exists(pair.directoryOf(name).resolve("given-up")), name);
-          }
-        });
+      trade(
+          "the conflict is reported",
+          () -> run(Site.WATCHDOG, "status").out().contains("TIMELINE_CONFLICT"));
+      submit();
+      assertEquals(sent, count);
+      for (String name : List.of("node-0", "node-1", "node-2", "node-3")) {
+        assertFalse(Files.exists(pair.directoryOf(name).resolve("given-up")), name);
+      }
+    });
   }
 
   @Test
   void shouldBackUpAndRestoreInTheSecondSiteAlone() throws IOException {
-    withBothSites(
-        () -> {
-          long before = count;
-          trade("west has more", () -> count > before + 200);
-          client.close();
-          String backup = directory.resolve("backup").toString();
-          launch("node-2", "backup --to " + backup).expect(0);
-          kill(EAST);
-          kill(WEST);
-          for (String name : WEST) {
-            Files.move(pair.directoryOf(name), directory.resolve(name + ".old"));
-          }
+    withBothSites(() -> {
+      long before = count;
+      trade("west has more", () -> count > before + 200);
+      client.close();
+      String backup = directory.resolve("backup").toString();
+      launch("node-2", "backup --to " + backup).expect(0);
+      kill(EAST);
+      kill(WEST);
+      for (String name : WEST) {
+        Files.move(pair.directoryOf(name), directory.resolve(name + ".old"));
+      }
 
-          String first = launch("node-3", commandWith("restore").replace("DIR", backup)).expect(0);
-          String id = " --restore-id " + first.split("restore id: ", -1)[1].split("\\s", -1)[0];
-          launch("node-2", "restore --from " + backup + id).expect(0);
-          launch(WEST_WATCHDOG, "restore --watchdog" + id).expect(0);
-          WEST.forEach(pair.fleet()::start);
+      String first = launch("node-3", commandWith("restore").replace("DIR", backup)).expect(0);
+      String id = " --restore-id " + first.split("restore id: ", -1)[1].split("\\s", -1)[0];
+      launch("node-2", "restore --from " + backup + id).expect(0);
+      launch(WEST_WATCHDOG, "restore --watchdog" + id).expect(0);
+      WEST.forEach(pair.fleet()::start);
 
-          connect(pair.site().clientSettings());
-          count = before;
-          trade("full redundancy", () -> succeeds(WEST_WATCHDOG, "status --check"));
-        });
+      connect(pair.site().clientSettings());
+      count = before;
+      trade("full redundancy", () -> succeeds(WEST_WATCHDOG, "status --check"));
+    });
   }
 
   /** Runs a test in a thread of its own, which stays in the client's namespace. */
@@ -288,14 +281,13 @@ class SitesIT {
 
   /** Runs a test once west has caught up. */
   private void withBothSites(Executable test) throws IOException {
-    asClient(
-        () -> {
-          Stream.concat(EAST.stream(), WEST.stream()).forEach(pair.fleet()::start);
-          pair.await("the first view", () -> pair.observer().members() == 2);
-          connect(pair.site().clientSettings());
-          trade("west is ready", () -> succeeds(Site.WATCHDOG, commandWith("--dry-run")));
-          test.execute();
-        });
+    asClient(() -> {
+      Stream.concat(EAST.stream(), WEST.stream()).forEach(pair.fleet()::start);
+      pair.await("the first view", () -> pair.observer().members() == 2);
+      connect(pair.site().clientSettings());
+      trade("west is ready", () -> succeeds(Site.WATCHDOG, commandWith("--dry-run")));
+      test.execute();
+    });
   }
 
   private void kill(List<String> names) {

@@ -252,12 +252,11 @@ class AlertRulesIT {
     alerts.forEach(alert -> expected.add(cluster.name() + " " + alert));
     cluster
         .scrape()
-        .forEach(
-            (series, value) -> {
-              if (series.startsWith("up{") && value == 0) {
-                expected.add("null ConsoleGone");
-              }
-            });
+        .forEach((series, value) -> {
+          if (series.startsWith("up{") && value == 0) {
+            expected.add("null ConsoleGone");
+          }
+        });
   }
 
   /** Returns "cluster alert" for each firing alert. Each cluster is healthy at the first scrape. */

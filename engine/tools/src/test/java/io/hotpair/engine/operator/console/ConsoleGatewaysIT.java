@@ -160,11 +160,10 @@ class ConsoleGatewaysIT {
     String markup = gateway(n -> latency("<img src=x>", n, 0, 0));
     String silent = serve(exchange -> {});
     String redirecting =
-        serve(
-            exchange -> {
-              exchange.getResponseHeaders().set("Location", "http://" + markup + "/latency");
-              exchange.sendResponseHeaders(302, -1);
-            });
+        serve(exchange -> {
+          exchange.getResponseHeaders().set("Location", "http://" + markup + "/latency");
+          exchange.sendResponseHeaders(302, -1);
+        });
 
     String page = pageAfter(11);
 

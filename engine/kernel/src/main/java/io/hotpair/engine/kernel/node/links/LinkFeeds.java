@@ -132,13 +132,12 @@ public final class LinkFeeds {
     return links.stream()
         .filter(link -> link.source().equals(source))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "this component has no link from '"
-                        + source
-                        + "'. Its links are "
-                        + links.stream().map(Link::source).toList()));
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "this component has no link from '"
+                    + source
+                    + "'. Its links are "
+                    + links.stream().map(Link::source).toList()));
   }
 
   /**

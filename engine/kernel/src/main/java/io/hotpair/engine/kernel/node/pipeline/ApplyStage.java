@@ -245,11 +245,10 @@ public final class ApplyStage {
         restoring = next;
         isRestored = false;
         StateRestorer chosen = lastApplied == 0 ? StateRestorer.IN_PLACE : restorer;
-        transfers.restore(
-            () -> {
-              chosen.restore(next, state);
-              isRestored = true;
-            });
+        transfers.restore(() -> {
+          chosen.restore(next, state);
+          isRestored = true;
+        });
       }
       case LOCAL -> {
         if (slot.kind() == RecordKind.SESSION_OPEN) {

@@ -84,11 +84,10 @@ final class InProcessName {
    */
   void onReply(NameReply reply, ReplyCache cache) {
     replies = cache;
-    transition(
-        () -> {
-          isRequestUnderWay = false;
-          claim.onReply(reply);
-        });
+    transition(() -> {
+      isRequestUnderWay = false;
+      claim.onReply(reply);
+    });
   }
 
   /**
@@ -96,12 +95,11 @@ final class InProcessName {
    * has been sent yet.
    */
   void lose(String reason) {
-    transition(
-        () -> {
-          if (hasSentRequest) {
-            claim.lose(reason);
-          }
-        });
+    transition(() -> {
+      if (hasSentRequest) {
+        claim.lose(reason);
+      }
+    });
   }
 
   private void transition(Runnable step) {

@@ -76,13 +76,12 @@ public final class PrimaryScheduler {
     if (isOwnMove) {
       underWay = null;
     }
-    drained.forEach(
-        (host, incarnations) -> {
-          Long before = incarnations.get(component);
-          if (before != null && placed.incarnationOn(host) > before) {
-            incarnations.remove(component);
-          }
-        });
+    drained.forEach((host, incarnations) -> {
+      Long before = incarnations.get(component);
+      if (before != null && placed.incarnationOn(host) > before) {
+        incarnations.remove(component);
+      }
+    });
     drained.values().removeIf(Map::isEmpty);
   }
 

@@ -61,10 +61,9 @@ public final class ConfigurationRule {
       boolean agrees =
           node.nodeId() == request.nodeId()
               || rejected.stream()
-                  .anyMatch(
-                      other ->
-                          other.nodeId() == node.nodeId()
-                              && other.configuration().equals(request.configuration()));
+                  .anyMatch(other ->
+                      other.nodeId() == node.nodeId()
+                          && other.configuration().equals(request.configuration()));
       boolean isNeeded =
           view.version() == 0
               || FormerMembers.neededAs(node.nodeId(), view, register.former()) != null;

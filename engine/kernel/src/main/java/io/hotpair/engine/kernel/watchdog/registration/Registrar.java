@@ -456,12 +456,10 @@ public final class Registrar {
    */
   public void acceptDirectory(int nodeId, StorageIdentity found) {
     List<ProcessRegistration> registrations = new ArrayList<>(register.metadata().registrations());
-    registrations.replaceAll(
-        registration ->
-            registration.member().nodeId() == nodeId
-                ? new ProcessRegistration(
-                    registration.member(), registration.storage().movedTo(found))
-                : registration);
+    registrations.replaceAll(registration ->
+        registration.member().nodeId() == nodeId
+            ? new ProcessRegistration(registration.member(), registration.storage().movedTo(found))
+            : registration);
     register.keep(register.metadata().with(registrations));
   }
 

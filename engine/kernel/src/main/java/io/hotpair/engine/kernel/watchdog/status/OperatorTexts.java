@@ -26,7 +26,8 @@ public final class OperatorTexts {
         """
         Node %d is serving as the primary, and its journal ends at %s.
         This keeps that history and its members. Every operation that only a side which was promoted meanwhile has is LOST to this cluster. The service learns of that loss.
-        Keep the nodes and watchdogs of that side stopped, or both sides will serve. If they return anyway, both sides report TIMELINE_CONFLICT, and neither discards anything.""",
+        Keep the nodes and watchdogs of that side stopped, or both sides will serve. If they return anyway, both sides report TIMELINE_CONFLICT, and neither discards anything.\
+        """,
         primaryId, at(end));
   }
 
@@ -49,12 +50,11 @@ public final class OperatorTexts {
         .forEach(journal -> lines.add("  " + describe(journal)));
     lines.add(loss(plan));
     plan.setAside()
-        .forEach(
-            (nodeId, end) ->
-                lines.add(
-                    BlockerTexts.format(
-                        "Node %d has set a longer history aside, which ends at %s. To continue that one instead, first put it back from 'given-up' (see 'Put an abandoned history back' in docs/recovery.md).",
-                        nodeId, at(end))));
+        .forEach((nodeId, end) ->
+            lines.add(
+                BlockerTexts.format(
+                    "Node %d has set a longer history aside, which ends at %s. To continue that one instead, first put it back from 'given-up' (see 'Put an abandoned history back' in docs/recovery.md).",
+                    nodeId, at(end))));
     if (!plan.oldBuilds().isEmpty()) {
       lines.add(
           "These processes run an older build, and can take part again only after an upgrade: "

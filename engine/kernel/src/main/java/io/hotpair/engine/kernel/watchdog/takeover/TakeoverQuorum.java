@@ -203,11 +203,10 @@ public final class TakeoverQuorum {
         withAcceptedStorages(isBehind ? stored.registrations() : ownRegistrationsFor(stored));
     List<Answer> relevant =
         promises.all().stream()
-            .filter(
-                answer ->
-                    promises.isFresh(answer, nowNs)
-                        || stored.needs(answer.process())
-                        || stored.storage(answer.process()) != null)
+            .filter(answer ->
+                promises.isFresh(answer, nowNs)
+                    || stored.needs(answer.process())
+                    || stored.storage(answer.process()) != null)
             .toList();
     ClusterMetadata metadata =
         RegisterContent.rebuildMetadata(
@@ -251,16 +250,13 @@ public final class TakeoverQuorum {
     }
     // The latest answer: a standby still has those of the process that ran before the move.
     return promises.all().stream()
-        .filter(
-            each ->
-                each.request().nodeId() == nodeId
-                    && hasDirectory(registration.storage(), each.request()))
+        .filter(each ->
+            each.request().nodeId() == nodeId
+                && hasDirectory(registration.storage(), each.request()))
         .max((one, other) -> Long.signum(one.atNs() - other.atNs()))
-        .map(
-            latest ->
-                new ProcessRegistration(
-                    registration.member(),
-                    registration.storage().movedTo(latest.request().storage())))
+        .map(latest ->
+            new ProcessRegistration(
+                registration.member(), registration.storage().movedTo(latest.request().storage())))
         .orElse(registration);
   }
 }

@@ -155,10 +155,8 @@ public final class ColdStart {
     Member last = new Member(view.primaryId(), view.incarnationOf(view.primaryId()));
     return restartCheck.hasLostNothing(last, nodes)
         && Stream.of(nodes.all())
-            .noneMatch(
-                other ->
-                    other.report().lastEpoch() == view.epoch()
-                        && FailoverRule.isAhead(other, chosen));
+            .noneMatch(other ->
+                other.report().lastEpoch() == view.epoch() && FailoverRule.isAhead(other, chosen));
   }
 
   private NodeWatch nodeOf(Member member) {

@@ -400,9 +400,8 @@ class ClientRelayTest {
     pair.isCut = true;
     pair.standby.relay().onRequest(0, 1, true);
     UnsafeBuffer batch = ClientBatch.encode(1, 8, 8, 8);
-    pair.send(
-        ingress ->
-            ingress.operations().onOffers(ClientPath.DIRECT, 1, 1, 3, batch, 0, batch.capacity()));
+    pair.send(ingress ->
+        ingress.operations().onOffers(ClientPath.DIRECT, 1, 1, 3, batch, 0, batch.capacity()));
 
     assertEquals(3, pair.relayed);
   }

@@ -114,13 +114,11 @@ class IngressTest {
 
   private static boolean isTaken(LonePrimary primary, long clientSequence) {
     boolean[] isTaken = {false};
-    primary.hear(
-        ingress ->
-            isTaken[0] =
-                ingress
-                    .operations()
-                    .onOffer(
-                        ClientPath.DIRECT, 5, clientSequence, OPERATION, 0, OPERATION.capacity()));
+    primary.hear(ingress ->
+        isTaken[0] =
+            ingress
+                .operations()
+                .onOffer(ClientPath.DIRECT, 5, clientSequence, OPERATION, 0, OPERATION.capacity()));
     return isTaken[0];
   }
 
@@ -222,12 +220,11 @@ class IngressTest {
       primary.open(5);
       primary.pass(LonePrimary.TURN_NS);
       List<Integer> windows =
-          primary.records(
-              record ->
-                  record.kind() == RecordKind.SESSION_OPEN
-                      ? WindowField.ofOpening(
-                          record.buffer(), record.payloadOffset(), record.payloadLength())
-                      : WindowField.ABSENT);
+          primary.records(record ->
+              record.kind() == RecordKind.SESSION_OPEN
+                  ? WindowField.ofOpening(
+                      record.buffer(), record.payloadOffset(), record.payloadLength())
+                  : WindowField.ABSENT);
       assertEquals(16, Collections.max(windows));
     }
   }

@@ -42,21 +42,21 @@ class SiteSwitchRuleTest {
   @CsvSource(
       textBlock =
           """
-      # phase,      view, a node with an older view, seconds, the next step
-      STEADY,       01,    ,  0,
-      SWITCHING,    012,   ,  9,
-      SWITCHING,    012,   , 10, SITE_STATE 012 REVERSING
-      SWITCHING,    0123, 1,  0,
-      SWITCHING,    0123, 2,  0,
-      SWITCHING,    0123,  ,  0, MOVED 3012
-      SWITCHING,    3012, 2,  0,
-      SWITCHING,    3012, 0,  0, SITE_ACTIVATED 32 HANDING_OVER
-      SWITCHING,    32,    , 10, SITE_ACTIVATED 32 HANDING_OVER
-      HANDING_OVER, 32,    ,  0,
-      REVERSING,    3012,  ,  0, MOVED 1023
-      REVERSING,    012,  2,  0, SITE_ACTIVATED 01 STEADY
-      REVERSING,    32,    ,  0, SITE_STATE 32 SWITCHING
-      """)
+          # phase,      view, a node with an older view, seconds, the next step
+          STEADY,       01,    ,  0,
+          SWITCHING,    012,   ,  9,
+          SWITCHING,    012,   , 10, SITE_STATE 012 REVERSING
+          SWITCHING,    0123, 1,  0,
+          SWITCHING,    0123, 2,  0,
+          SWITCHING,    0123,  ,  0, MOVED 3012
+          SWITCHING,    3012, 2,  0,
+          SWITCHING,    3012, 0,  0, SITE_ACTIVATED 32 HANDING_OVER
+          SWITCHING,    32,    , 10, SITE_ACTIVATED 32 HANDING_OVER
+          HANDING_OVER, 32,    ,  0,
+          REVERSING,    3012,  ,  0, MOVED 1023
+          REVERSING,    012,  2,  0, SITE_ACTIVATED 01 STEADY
+          REVERSING,    32,    ,  0, SITE_STATE 32 SWITCHING
+          """)
   void shouldTakeTheStepThatIsDue(
       Phase phase, String view, Integer behind, int seconds, String step) {
     assertEquals(step, step(phase, view, behind, seconds));

@@ -87,12 +87,11 @@ public final class AccountsProof implements OutputSink {
 
   /** Queries the clearing service for every account, and records any mismatch. */
   public void compare(ReplicatedService clearing) {
-    accounts.forEach(
-        (account, traded) -> {
-          Holdings cleared = ask(clearing, account);
-          compare(account, "money", cleared.money, traded.money);
-          compare(account, "positions", cleared.open(), traded.open());
-        });
+    accounts.forEach((account, traded) -> {
+      Holdings cleared = ask(clearing, account);
+      compare(account, "money", cleared.money, traded.money);
+      compare(account, "positions", cleared.open(), traded.open());
+    });
   }
 
   private void compare(long account, String what, Object cleared, Object traded) {

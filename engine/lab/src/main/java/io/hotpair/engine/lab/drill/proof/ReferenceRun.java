@@ -120,13 +120,12 @@ public final class ReferenceRun implements AnswerOutput {
       uncompared = applied.cardinality();
       return;
     }
-    snapshot.forEachSession(
-        (id, last) -> {
-          if (id == sessionId) {
-            applied.set(1, (int) last + 1);
-            uncompared = last;
-          }
-        });
+    snapshot.forEachSession((id, last) -> {
+      if (id == sessionId) {
+        applied.set(1, (int) last + 1);
+        uncompared = last;
+      }
+    });
   }
 
   @Override

@@ -50,18 +50,17 @@ final class SenderLog {
   /** Returns the numbers of the operations that a state contains. */
   BitSet containedIn(ReplicatedState state) {
     BitSet contained = new BitSet();
-    bySession.forEach(
-        (id, sent) -> {
-          Session session = state.session(id);
-          long last =
-              session != null
-                  ? session.lastClientSequence()
-                  : state.closedSessions().contains(id) ? Long.MAX_VALUE : 0;
-          long first = sent.firstClientSequence();
-          for (long each = first; each <= last && each - first < sent.numbers().size(); each++) {
-            contained.set(numberOf(id, each));
-          }
-        });
+    bySession.forEach((id, sent) -> {
+      Session session = state.session(id);
+      long last =
+          session != null
+              ? session.lastClientSequence()
+              : state.closedSessions().contains(id) ? Long.MAX_VALUE : 0;
+      long first = sent.firstClientSequence();
+      for (long each = first; each <= last && each - first < sent.numbers().size(); each++) {
+        contained.set(numberOf(id, each));
+      }
+    });
     contained.clear(0);
     return contained;
   }

@@ -209,19 +209,18 @@ public final class Soak implements LoadObserver {
     long segmentRecords = plan.settings().getLong(Setting.JOURNAL_SEGMENT_RECORDS);
     problems.addAll(new ResourceGrowthCheck(samples, segmentRecords * RECORD_BYTES).problems());
     Map<String, NodeUsage> last = samples.get(samples.size() - 1).nodes();
-    last.forEach(
-        (letter, usage) -> {
-          if (usage.snapshots() == 0 || usage.prunings() == 0) {
-            problems.add(
-                "node "
-                    + letter
-                    + " took "
-                    + usage.snapshots()
-                    + " snapshots and pruned its journal "
-                    + usage.prunings()
-                    + " times: soak longer, or lower the snapshot intervals");
-          }
-        });
+    last.forEach((letter, usage) -> {
+      if (usage.snapshots() == 0 || usage.prunings() == 0) {
+        problems.add(
+            "node "
+                + letter
+                + " took "
+                + usage.snapshots()
+                + " snapshots and pruned its journal "
+                + usage.prunings()
+                + " times: soak longer, or lower the snapshot intervals");
+      }
+    });
   }
 
   /** Returns each node's current resource use, keyed by node letter. */

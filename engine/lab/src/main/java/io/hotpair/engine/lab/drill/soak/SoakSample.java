@@ -28,18 +28,17 @@ record SoakSample(long seconds, long answered, Histogram latencies, Map<String, 
             Latencies.micros(latencies, 50),
             Latencies.micros(latencies, 99),
             Latencies.micros(latencies, 99.9)));
-    nodes.forEach(
-        (letter, usage) ->
-            line.append(
-                String.format(
-                    Locale.ROOT,
-                    " | %s journal %s, snapshots %s, memory %s, %d taken, %d pruned",
-                    letter,
-                    Sizes.text(usage.journalBytes()),
-                    Sizes.text(usage.snapshotBytes()),
-                    Sizes.text(usage.memoryBytes()),
-                    usage.snapshots(),
-                    usage.prunings())));
+    nodes.forEach((letter, usage) ->
+        line.append(
+            String.format(
+                Locale.ROOT,
+                " | %s journal %s, snapshots %s, memory %s, %d taken, %d pruned",
+                letter,
+                Sizes.text(usage.journalBytes()),
+                Sizes.text(usage.snapshotBytes()),
+                Sizes.text(usage.memoryBytes()),
+                usage.snapshots(),
+                usage.prunings())));
     return line.toString();
   }
 

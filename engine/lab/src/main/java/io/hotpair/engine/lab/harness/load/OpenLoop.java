@@ -84,9 +84,8 @@ public class OpenLoop implements AutoCloseable {
       for (int i = 0; i < clients; i++) {
         int lane = i;
         targets.add(
-            connector.apply(
-                (number, nodeId, atNs, buffer, offset, length) ->
-                    onAnswer((number - 1) * clients + lane, nodeId, atNs, buffer, offset, length)));
+            connector.apply((number, nodeId, atNs, buffer, offset, length) ->
+                onAnswer((number - 1) * clients + lane, nodeId, atNs, buffer, offset, length)));
       }
     } catch (RuntimeException e) {
       close();

@@ -78,9 +78,8 @@ public final class Reached {
     List<String> lines = new ArrayList<>();
     lines.add(String.format(Locale.ROOT, ROW, "runs", "times", "rare situation"));
     byDescription()
-        .forEach(
-            (text, count) ->
-                lines.add(String.format(Locale.ROOT, ROW, count.runs, count.times, text)));
+        .forEach((text, count) ->
+            lines.add(String.format(Locale.ROOT, ROW, count.runs, count.times, text)));
     return lines;
   }
 

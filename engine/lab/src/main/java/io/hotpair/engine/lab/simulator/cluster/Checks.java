@@ -487,12 +487,11 @@ public final class Checks {
 
   private boolean isFollowing(int nodeId, View view, long end) {
     return sim.processes().stream()
-        .anyMatch(
-            node ->
-                node.id() == nodeId
-                    && node.isUp()
-                    && node.protocol().view().equals(view)
-                    && isCaughtUp(node, end));
+        .anyMatch(node ->
+            node.id() == nodeId
+                && node.isUp()
+                && node.protocol().view().equals(view)
+                && isCaughtUp(node, end));
   }
 
   /**

@@ -63,9 +63,8 @@ final class LinkOperator {
 
   private SimNode findPrimary() {
     return target.processes().stream()
-        .filter(
-            node ->
-                node.isUp() && node.protocol().isSequencing() && !target.checks().isAbandoned(node))
+        .filter(node ->
+            node.isUp() && node.protocol().isSequencing() && !target.checks().isAbandoned(node))
         .max(Comparator.comparingLong(node -> node.protocol().view().version()))
         .orElse(null);
   }

@@ -52,13 +52,12 @@ public final class NameHolder implements SessionListener {
   }
 
   private void pollUntil(BooleanSupplier condition) {
-    sim.require(
-        () -> {
-          wire.poll(POLL_LIMIT);
-          session.onTime();
-          wire.flush();
-          return condition.getAsBoolean();
-        });
+    sim.require(() -> {
+      wire.poll(POLL_LIMIT);
+      session.onTime();
+      wire.flush();
+      return condition.getAsBoolean();
+    });
   }
 
   void release() {

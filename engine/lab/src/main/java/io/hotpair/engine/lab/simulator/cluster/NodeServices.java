@@ -130,18 +130,16 @@ final class NodeServices {
 
     @Override
     public void onApplied(long sequence, GuestResult result) {
-      check(
-          () ->
-              ServiceFaults.requireSame(
-                  sim.history().firstResult(sequence, result), result, sim.userService()));
+      check(() ->
+          ServiceFaults.requireSame(
+              sim.history().firstResult(sequence, result), result, sim.userService()));
     }
 
     @Override
     public void onSnapshotFailed(Violation violation) {
-      check(
-          () -> {
-            throw violation;
-          });
+      check(() -> {
+        throw violation;
+      });
     }
   }
 

@@ -61,12 +61,11 @@ final class StateChecks {
     ReplicatedState restored = restore(frames);
     Map<String, Object> before = contentOf(live);
     Map<String, Object> after = contentOf(restored);
-    before.forEach(
-        (part, value) -> {
-          if (!Objects.equals(value, after.get(part))) {
-            throw violation("restores " + part + " as " + after.get(part) + ", not " + value);
-          }
-        });
+    before.forEach((part, value) -> {
+      if (!Objects.equals(value, after.get(part))) {
+        throw violation("restores " + part + " as " + after.get(part) + ", not " + value);
+      }
+    });
     if (!frames.equals(framesOf(restored))) {
       throw violation("restores a state that writes another snapshot");
     }
@@ -92,15 +91,14 @@ final class StateChecks {
             node.configuration().sessionWindow(),
             sim.capacities());
     Iterator<DirectBuffer> rest = frames.iterator();
-    state.readSnapshot(
-        handler -> {
-          if (!rest.hasNext()) {
-            return false;
-          }
-          DirectBuffer frame = rest.next();
-          handler.frame(frame, 0, frame.capacity());
-          return true;
-        });
+    state.readSnapshot(handler -> {
+      if (!rest.hasNext()) {
+        return false;
+      }
+      DirectBuffer frame = rest.next();
+      handler.frame(frame, 0, frame.capacity());
+      return true;
+    });
     return state;
   }
 

@@ -40,13 +40,10 @@ final class StrayCommands {
     int nodeId = random.below(sim.parameters().nodes());
     boolean namesNode = random.happens(0.5);
     long nowNs = watchdog.monotonicNs();
-    show(
-        () ->
-            OperatorTexts.describe(
-                protocol.planPromotion(namesNode ? nodeId : SimRun.NOBODY, nowNs)));
-    show(
-        () ->
-            OperatorTexts.describe(protocol.planAcceptance(namesNode ? Set.of(nodeId) : Set.of())));
+    show(() ->
+        OperatorTexts.describe(protocol.planPromotion(namesNode ? nodeId : SimRun.NOBODY, nowNs)));
+    show(() ->
+        OperatorTexts.describe(protocol.planAcceptance(namesNode ? Set.of(nodeId) : Set.of())));
 
     OperatorDecision.Kind kind = random.oneOf(OperatorDecision.Kind.values());
     int subject = kind == OperatorDecision.Kind.ACCEPT_REGISTER ? SimRun.NOBODY : nodeId;
@@ -84,12 +81,11 @@ final class StrayCommands {
   private void reject(OperatorDecision decision, boolean isConfirmed) {
     long nowNs = watchdog.monotonicNs();
     sim.line("operator", "tries " + decision);
-    show(
-        () -> {
-          boolean isDone =
-              isConfirmed ? protocol.confirm(decision, nowNs) : protocol.carryOut(decision, nowNs);
-          throw violation((isDone ? "has carried out " : "has begun ") + decision);
-        });
+    show(() -> {
+      boolean isDone =
+          isConfirmed ? protocol.confirm(decision, nowNs) : protocol.carryOut(decision, nowNs);
+      throw violation((isDone ? "has carried out " : "has begun ") + decision);
+    });
   }
 
   private void show(Supplier<String> command) {

@@ -74,11 +74,10 @@ public final class LateIncidents {
   /** The nodes restart with room for one client. Others must be told so, and return later. */
   private void limitClients() {
     sim.processes().forEach(process -> process.restartWithMaxClients(1));
-    sim.require(
-        () -> {
-          sim.clients()[0].crash(0); // its session remains
-          return sim.await(() -> sim.counts().containsKey(ClientProcess.AT_LIMIT), PAUSE_NS);
-        });
+    sim.require(() -> {
+      sim.clients()[0].crash(0); // its session remains
+      return sim.await(() -> sim.counts().containsKey(ClientProcess.AT_LIMIT), PAUSE_NS);
+    });
     sim.runFor(PAUSE_NS);
     sim.processes().forEach(process -> process.restartWithMaxClients(RunParameters.MAX_CLIENTS));
     sim.requireRecovery();

@@ -108,11 +108,8 @@ final class Reconfiguration {
     View view = sim.watchdog().view();
     return view.members().stream()
         .map(member -> sim.processOf(member).disk().kept())
-        .allMatch(
-            kept ->
-                kept.isForced()
-                    && kept.view().view().equals(view)
-                    && kept.view().former().isEmpty());
+        .allMatch(kept ->
+            kept.isForced() && kept.view().view().equals(view) && kept.view().former().isEmpty());
   }
 
   private boolean isMember(SimNode node) {
@@ -125,10 +122,9 @@ final class Reconfiguration {
   }
 
   private void requireRefusal(List<SimNode> nodes, String reason) {
-    sim.require(
-        () ->
-            nodes.stream().allMatch(Reconfiguration::isRefused)
-                && sim.watchdog().trace().lastRefusal().contains(reason));
+    sim.require(() ->
+        nodes.stream().allMatch(Reconfiguration::isRefused)
+            && sim.watchdog().trace().lastRefusal().contains(reason));
     sim.runFor(RunParameters.TAKEOVER_TIMEOUT_NS);
     sim.require(() -> nodes.stream().allMatch(Reconfiguration::isRefused));
   }

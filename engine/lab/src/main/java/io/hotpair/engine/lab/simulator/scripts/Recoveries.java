@@ -189,10 +189,8 @@ public final class Recoveries {
     first.revive();
     first.repair();
     // A late heartbeat may have shown the first timeline to the second promotion.
-    sim.require(
-        () ->
-            isBlockedBy(watchdog, Reason.TimelineConflict.class)
-                || !sim.checks().isAbandoned(first));
+    sim.require(() ->
+        isBlockedBy(watchdog, Reason.TimelineConflict.class) || !sim.checks().isAbandoned(first));
     if (sim.checks().isAbandoned(first)) {
       promoteWithoutFurtherLoss(second.id(), watchdog);
     }
@@ -322,13 +320,12 @@ public final class Recoveries {
 
   private void accept(SimWatchdog watchdog) {
     nodes.forEach(SimNode::revive);
-    sim.require(
-        () -> {
-          blocker(watchdog)
-              .flatMap(it -> it.remedy(Remedy.AcceptDirectories.class))
-              .ifPresent(remedy -> accept(watchdog, remedy.nodes().get(0).nodeId()));
-          return isServing() || isRollbackDetected(watchdog);
-        });
+    sim.require(() -> {
+      blocker(watchdog)
+          .flatMap(it -> it.remedy(Remedy.AcceptDirectories.class))
+          .ifPresent(remedy -> accept(watchdog, remedy.nodes().get(0).nodeId()));
+      return isServing() || isRollbackDetected(watchdog);
+    });
   }
 
   private void accept(SimWatchdog watchdog, int nodeId) {
@@ -357,11 +354,10 @@ public final class Recoveries {
               : planned;
       sim.event(NAME, "promotes node-#", decision.nodeId());
       WatchdogProtocol protocol = watchdog.protocol();
-      sim.require(
-          () ->
-              decision.equals(planned)
-                  ? protocol.confirm(decision, watchdog.monotonicNs())
-                  : protocol.carryOut(decision, watchdog.monotonicNs()));
+      sim.require(() ->
+          decision.equals(planned)
+              ? protocol.confirm(decision, watchdog.monotonicNs())
+              : protocol.carryOut(decision, watchdog.monotonicNs()));
       sim.line(NAME, OperatorTexts.done(decision, watchdog.protocol().view()));
       return true;
     } catch (SpentDecisionException | IllegalStateException e) {
@@ -397,14 +393,13 @@ public final class Recoveries {
     View view = sim.watchdog().view();
     return view.members().stream()
         .map(sim::processOf)
-        .allMatch(
-            node ->
-                node.isUp()
-                    && view.names(node.id(), node.incarnation())
-                    && node.protocol().view().equals(view)
-                    && node.protocol().isAligned()
-                    && node.disk().kept().isForced()
-                    && node.disk().kept().view().former().isEmpty());
+        .allMatch(node ->
+            node.isUp()
+                && view.names(node.id(), node.incarnation())
+                && node.protocol().view().equals(view)
+                && node.protocol().isAligned()
+                && node.disk().kept().isForced()
+                && node.disk().kept().view().former().isEmpty());
   }
 
   private boolean isSettled() {

@@ -270,10 +270,9 @@ public final class Scenarios {
     SimDisk old = disk.copy(disk.host());
     standby.end();
     BooleanSupplier isReplaced = () -> watchdog.view().primaryId() != primary.id();
-    sim.require(
-        () ->
-            isReplaced.getAsBoolean()
-                || watchdog.register().lastSeen(primary.id()).ownVersion() > old.ownVersion());
+    sim.require(() ->
+        isReplaced.getAsBoolean()
+            || watchdog.register().lastSeen(primary.id()).ownVersion() > old.ownVersion());
     if (isReplaced.getAsBoolean()) {
       // A false suspicion has promoted the standby just as it ended.
       standby.revive();
@@ -285,13 +284,12 @@ public final class Scenarios {
     sim.faults().mistakes().restore(primary, old);
     primary.revive();
     run(200);
-    sim.require(
-        () ->
-            watchdog
-                .protocol()
-                .blocker()
-                .filter(it -> it.reason() instanceof Reason.DirectoryRolledBack)
-                .isPresent());
+    sim.require(() ->
+        watchdog
+            .protocol()
+            .blocker()
+            .filter(it -> it.reason() instanceof Reason.DirectoryRolledBack)
+            .isPresent());
     primary.end();
     disk.restoreFrom(newest);
     primary.revive();

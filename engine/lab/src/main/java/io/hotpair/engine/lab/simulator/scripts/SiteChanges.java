@@ -140,10 +140,9 @@ public final class SiteChanges {
   private boolean isHandoverLost() {
     View view = sim.watchdog().view();
     return view.members().stream()
-        .allMatch(
-            member ->
-                !sim.watchdog().isIn(sites.of(member.nodeId()))
-                    && sim.processOf(member).protocol().view().version() < view.version());
+        .allMatch(member ->
+            !sim.watchdog().isIn(sites.of(member.nodeId()))
+                && sim.processOf(member).protocol().view().version() < view.version());
   }
 
   private boolean isSteady() {

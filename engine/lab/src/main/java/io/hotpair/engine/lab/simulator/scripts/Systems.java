@@ -71,11 +71,10 @@ public final class Systems {
    */
   private void loseConfirmedOutputs(SimLink link, SimRandom ofLoss) {
     Recoveries target = new Recoveries(link.target(), ofLoss);
-    target.loseResultsOf(
-        () -> {
-          link.source().clients()[0].offerMore(LOST_OPERATIONS);
-          any.runFor(2 * MEAN_PAUSE_NS);
-        });
+    target.loseResultsOf(() -> {
+      link.source().clients()[0].offerMore(LOST_OPERATIONS);
+      any.runFor(2 * MEAN_PAUSE_NS);
+    });
     target.bringBack();
     target.settle();
     system.requireDelivery();

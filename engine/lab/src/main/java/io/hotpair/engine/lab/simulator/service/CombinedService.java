@@ -156,12 +156,11 @@ public final class CombinedService implements ReplicatedService {
         handler -> {
           isInStorage = true;
           boolean hasFrame =
-              snapshot.poll(
-                  (buffer, offset, length) -> {
-                    isInStorage = false;
-                    handler.frame(buffer, offset, length);
-                    isInStorage = true;
-                  });
+              snapshot.poll((buffer, offset, length) -> {
+                isInStorage = false;
+                handler.frame(buffer, offset, length);
+                isInStorage = true;
+              });
           isInStorage = false;
           return hasFrame;
         };

@@ -284,13 +284,12 @@ final class Guest {
   void readSnapshot(SnapshotInput input) {
     watch.finish();
     isRestored = true;
-    input.poll(
-        (frame, offset, length) -> {
-          applied = frame.getLong(offset);
-          sequence = frame.getLong(offset + Long.BYTES);
-          hash = frame.getLong(offset + 2 * Long.BYTES);
-          shiftNs = frame.getLong(offset + 3 * Long.BYTES);
-        });
+    input.poll((frame, offset, length) -> {
+      applied = frame.getLong(offset);
+      sequence = frame.getLong(offset + Long.BYTES);
+      hash = frame.getLong(offset + 2 * Long.BYTES);
+      shiftNs = frame.getLong(offset + 3 * Long.BYTES);
+    });
     sessions.readSnapshot(input);
     state.readSnapshot(input);
   }

@@ -41,12 +41,11 @@ final class QueryCheck {
 
   private static List<ByteBuffer> framesOf(ReplicatedState state) {
     List<ByteBuffer> frames = new ArrayList<>();
-    state.writeSnapshot(
-        (buffer, offset, length) -> {
-          byte[] frame = new byte[length];
-          buffer.getBytes(offset, frame);
-          frames.add(ByteBuffer.wrap(frame));
-        });
+    state.writeSnapshot((buffer, offset, length) -> {
+      byte[] frame = new byte[length];
+      buffer.getBytes(offset, frame);
+      frames.add(ByteBuffer.wrap(frame));
+    });
     return frames;
   }
 
@@ -55,15 +54,14 @@ final class QueryCheck {
     try {
       ReplicatedState state = new ReplicatedState(service, AnswerOutput.NONE, 1);
       Iterator<ByteBuffer> rest = frames.iterator();
-      state.readSnapshot(
-          handler -> {
-            boolean hasFrame = rest.hasNext();
-            if (hasFrame) {
-              UnsafeBuffer frame = new UnsafeBuffer(rest.next());
-              handler.frame(frame, 0, frame.capacity());
-            }
-            return hasFrame;
-          });
+      state.readSnapshot(handler -> {
+        boolean hasFrame = rest.hasNext();
+        if (hasFrame) {
+          UnsafeBuffer frame = new UnsafeBuffer(rest.next());
+          handler.frame(frame, 0, frame.capacity());
+        }
+        return hasFrame;
+      });
       return framesOf(state);
     } finally {
       supply.discard(service);

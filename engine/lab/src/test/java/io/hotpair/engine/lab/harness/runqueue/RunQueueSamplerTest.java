@@ -53,12 +53,11 @@ class RunQueueSamplerTest {
     thread(PID, 2, "C2 CompilerThre", "99000000000 1000 5");
     thread(PID, 3, "background", "10000000 1000 5");
     RunQueueLatency latency =
-        sample(
-            () -> {
-              thread(PID, 1, "duty", "90000000000 2000001000 6");
-              thread(PID, 2, "C2 CompilerThre", "99000000000 9000001000 6");
-              thread(PID, 3, "background", "10000000 9000001000 6");
-            });
+        sample(() -> {
+          thread(PID, 1, "duty", "90000000000 2000001000 6");
+          thread(PID, 2, "C2 CompilerThre", "99000000000 9000001000 6");
+          thread(PID, 3, "background", "10000000 9000001000 6");
+        });
     assertEquals(2_000_000, latency.maxMicros(), 2_000);
     assertTrue(latency.p99Micros() > 0, latency.text());
   }
