@@ -29,39 +29,40 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed time for the entries of all jars, so that builds are reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+    <!-- The transport extends this version's internal classes, and the benchmarks need the same Aeron Cluster. -->
     <aeron.version>1.51.0</aeron.version>
-    <agrona.version>2.4.1</agrona.version>
+    <agrona.version>2.7.2</agrona.version>
     <sbe.version>1.38.1</sbe.version>
     <disruptor.version>4.0.0</disruptor.version>
     <chronicle-queue.version>2026.4</chronicle-queue.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <jna.version>5.19.1</jna.version>
+    <asm.version>9.11.1</asm.version>
     <picocli.version>4.7.7</picocli.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <junit.version>5.14.4</junit.version>
-    <junit-platform.version>1.14.4</junit-platform.version>
-    <archunit.version>1.4.2</archunit.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <junit.version>6.1.3</junit.version>
+    <archunit.version>1.5.1</archunit.version>
     <lincheck.version>3.7</lincheck.version>
-    <jacoco.version>0.8.14</jacoco.version>
-    <pitest.version>1.20.4</pitest.version>
+    <jacoco.version>0.8.16</jacoco.version>
+    <pitest.version>1.31.0</pitest.version>
     <jmh.version>1.37</jmh.version>
     <philadelphia.version>2.0.0</philadelphia.version>
     <tls-channel.version>0.10.1</tls-channel.version>
     <nassau.version>1.0.0</nassau.version>
-    <quickfixj.version>2.3.1</quickfixj.version>
-    <mina.version>2.1.13</mina.version>
-    <ratis.version>3.2.0</ratis.version>
-    <jackson.version>2.22.3</jackson.version>
+    <quickfixj.version>3.0.2</quickfixj.version>
+    <mina.version>2.2.10</mina.version>
+    <ratis.version>3.3.0</ratis.version>
+    <jackson.version>3.3.1</jackson.version>
     <echarts.version>6.0.0</echarts.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <errorprone.version>2.42.0</errorprone.version>
-    <!-- Must match the version that maven-compiler-plugin uses. -->
-    <plexus-compiler.version>2.15.0</plexus-compiler.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <!-- Must work with the version that maven-compiler-plugin uses. -->
+    <plexus-compiler.version>2.16.2</plexus-compiler.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <!-- The JVM that runs the tests: -Dtest.jvm=/path/to/another/bin/java runs them on another JDK. -->
     <test.jvm>${java.home}/bin/java</test.jvm>
@@ -183,12 +184,12 @@
         <version>${jmh.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
+        <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-core</artifactId>
         <version>${jackson.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
+        <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>
       </dependency>
@@ -237,15 +238,24 @@
         <artifactId>slf4j-nop</artifactId>
         <version>${slf4j.version}</version>
       </dependency>
+      <!-- Chronicle brings a version that cannot read Java 25's classes, which the benchmarks rewrite. -->
       <dependency>
-        <groupId>org.junit.jupiter</groupId>
-        <artifactId>junit-jupiter</artifactId>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm-bom</artifactId>
+        <version>${asm.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.junit</groupId>
+        <artifactId>junit-bom</artifactId>
         <version>${junit.version}</version>
-        <scope>test</scope>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit-junit6</artifactId>
         <version>${archunit.version}</version>
         <scope>test</scope>
       </dependency>
@@ -276,22 +286,22 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <archive>
               <manifestEntries>
@@ -303,30 +313,55 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-assembly-plugin</artifactId>
-          <version>3.7.1</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.5.1</version>
+          <version>3.8.1</version>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <executions>
+          <execution>
+            <id>tool-versions</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>25</version>
+                  <message>Hotpair needs JDK 25 or later. Install it, and set JAVA_HOME.</message>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                  <message>Hotpair needs Maven 3.10 or later. Install it, and put it on the PATH.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.0</version>
+        <version>3.16.0</version>
         <configuration>
           <compilerArgs>
             <!-- By default, each concatenation generates classes when it first runs. That delays the
@@ -357,7 +392,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
         <executions>
           <execution>
             <id>sources</id>
@@ -371,7 +406,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
-        <version>3.11.2</version>
+        <version>3.12.0</version>
         <configuration>
           <quiet>true</quiet>
           <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
@@ -395,7 +430,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <jvm>${test.jvm}</jvm>
           <!-- With assertions, that class tracks every queue that a living thread has opened, and
@@ -418,7 +453,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <jvm>${test.jvm}</jvm>
           <!-- The processes that these tests start inherit these options. They live for seconds, and
@@ -510,7 +545,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
-            <version>3.6.0</version>
+            <version>3.9.1</version>
             <executions>
               <execution>
                 <goals>
@@ -542,6 +577,13 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <executions>
+              <!-- Otherwise the descriptor of an earlier build moves the tests to the module path. -->
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <useModulePath>false</useModulePath>
+                </configuration>
+              </execution>
               <execution>
                 <id>descriptor</id>
                 <phase>prepare-package</phase>
@@ -692,7 +734,6 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.6.2</version>
             <executions>
               <execution>
                 <id>no-telemetry</id>

@@ -16,7 +16,7 @@
     <!-- This module has no API, and the Javadoc plugin cannot read Ratis's jars. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- A whole cluster in one JVM has descriptors above 127, which the JDK's selector would box.
-         Inlining is limited as in 'hotpair node'. With the default, Java 17 sometimes fails to
+         Inlining is limited as in 'hotpair node'. With the default, the compiler can fail to
          eliminate the iterators of Aeron's pollers. -->
     <test.options>-XX:AutoBoxCacheMax=8192 -XX:FreqInlineSize=110</test.options>
   </properties>
@@ -51,14 +51,13 @@
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
     </dependency>
-    <!-- The meter counts calls by rewriting them. Chronicle brings the same version. -->
+    <!-- The meter counts calls by rewriting them. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
-      <version>9.2</version>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
   </dependencies>
@@ -162,6 +161,8 @@
             </goals>
             <configuration>
               <exportAntProperties>true</exportAntProperties>
+              <!-- Without a prefix, the export warns about each of Maven's own properties. -->
+              <propertyPrefix>from-maven.</propertyPrefix>
               <target>
                 <delete file="${project.build.directory}/hotpair-built"/>
                 <delete dir="${project.build.directory}/lib"/>

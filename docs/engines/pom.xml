@@ -9,8 +9,7 @@
   <version>1</version>
 
   <properties>
-    <maven.compiler.source>17</maven.compiler.source>
-    <maven.compiler.target>17</maven.compiler.target>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
@@ -30,7 +29,7 @@
     <dependency>
       <groupId>exchange.core2</groupId>
       <artifactId>exchange-core</artifactId>
-      <version>0.5.3</version>
+      <version>0.6.0</version>
       <!-- Hotpair provides newer versions of these. -->
       <exclusions>
         <exclusion>
@@ -58,7 +57,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.8.1</version>
+        <version>3.11.0</version>
         <executions>
           <execution>
             <phase>package</phase>

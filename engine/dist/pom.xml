@@ -40,7 +40,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <groupId>tools.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
       <version>${jackson.version}</version>
       <scope>test</scope>
@@ -48,12 +48,12 @@
     <dependency>
       <groupId>org.apache.tomcat.embed</groupId>
       <artifactId>tomcat-embed-core</artifactId>
-      <version>11.0.29</version>
+      <version>11.0.30</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit-junit6</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -151,6 +151,8 @@
             </goals>
             <configuration>
               <exportAntProperties>true</exportAntProperties>
+              <!-- Without a prefix, the export warns about each of Maven's own properties. -->
+              <propertyPrefix>from-maven.</propertyPrefix>
               <target>
                 <delete file="${project.build.directory}/hotpair-built"/>
                 <delete dir="${project.build.directory}/lib"/>
@@ -295,6 +297,11 @@
                     <artifactItem>
                       <groupId>org.agrona</groupId>
                       <artifactId>agrona</artifactId>
+                      <version>2.4.1</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.agrona</groupId>
+                      <artifactId>agrona</artifactId>
                       <version>2.2.4</version>
                     </artifactItem>
                     <artifactItem>
@@ -403,7 +410,7 @@
         <dependency>
           <groupId>com.github.siom79.japicmp</groupId>
           <artifactId>japicmp</artifactId>
-          <version>0.27.0</version>
+          <version>1.1.0</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -62,7 +62,19 @@
     </dependency>
     <dependency>
       <groupId>org.quickfixj</groupId>
-      <artifactId>quickfixj-messages-fix44</artifactId>
+      <artifactId>quickfixj-base</artifactId>
+      <version>${quickfixj.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.quickfixj</groupId>
+      <artifactId>quickfixj-messages-all</artifactId>
       <version>${quickfixj.version}</version>
       <scope>test</scope>
       <exclusions>

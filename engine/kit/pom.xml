@@ -15,6 +15,8 @@
 
   <properties>
     <module.name>io.hotpair.kit</module.name>
+    <!-- Maven may give a user's tests this version of the API. JUnit 6's would break tests on JUnit 5. -->
+    <junit.version>5.14.4</junit.version>
   </properties>
 
   <dependencies>
@@ -25,7 +27,6 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
-      <version>${junit.version}</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -96,17 +96,17 @@
                 <artifactItem>
                   <groupId>org.junit.platform</groupId>
                   <artifactId>junit-platform-launcher</artifactId>
-                  <version>${junit-platform.version}</version>
+                  <version>${junit.version}</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.apache.commons</groupId>
                   <artifactId>commons-text</artifactId>
-                  <version>1.13.1</version>
+                  <version>1.15.0</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.apache.commons</groupId>
                   <artifactId>commons-lang3</artifactId>
-                  <version>3.17.0</version>
+                  <version>3.22.0</version>
                 </artifactItem>
               </artifactItems>
             </configuration>

@@ -10,6 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
 
 /** The directory with one JSON file for each section. */
 record ResultStore(Path directory) {
@@ -31,7 +32,7 @@ record ResultStore(Path directory) {
         throw new IOException("it is not the result of a section");
       }
       return result;
-    } catch (IOException e) {
+    } catch (IOException | JacksonException e) {
       throw new CommandException(
           fileOf(section)
               + " cannot be read ("

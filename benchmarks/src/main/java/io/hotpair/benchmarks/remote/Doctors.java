@@ -1,6 +1,5 @@
 package io.hotpair.benchmarks.remote;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotpair.benchmarks.result.HostsResult.Check;
 import io.hotpair.benchmarks.system.HotpairSystem;
 import io.hotpair.benchmarks.system.RunningSystem;
@@ -13,6 +12,7 @@ import io.hotpair.engine.process.CommandException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Runs {@code hotpair doctor} on all hosts at once, with the settings of the cluster to measure.
@@ -67,9 +67,9 @@ record Doctors(RemoteHosts hosts) {
         .map(each ->
             new Check(
                 host,
-                each.path("level").asText(),
-                each.path("check").asText(),
-                each.path("text").asText()));
+                each.path("level").asString(),
+                each.path("check").asString(),
+                each.path("text").asString()));
   }
 
   static List<Check> failuresIn(List<Check> checks) {

@@ -1,11 +1,9 @@
 package io.hotpair.benchmarks.remote;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotpair.benchmarks.result.BenchResult;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Encodes each message as one line. Other lines are text, because a login script or a JVM may print
@@ -14,16 +12,16 @@ import java.util.Optional;
 final class MessageLines {
   private static final String PREFIX = "hotpair-message ";
 
-  private static final ObjectMapper JSON = newMapper();
+  private static final JsonMapper JSON = newMapper();
 
   private MessageLines() {}
 
-  private static ObjectMapper newMapper() {
-    ObjectMapper mapper = BenchResult.JSON.copy();
+  private static JsonMapper newMapper() {
+    JsonMapper.Builder mapper = BenchResult.JSON.rebuild();
     for (Class<?> type : List.of(Message.class, Message.ToClient.class, Request.class)) {
       mapper.registerSubtypes(type.getPermittedSubclasses());
     }
-    return mapper;
+    return mapper.build();
   }
 
   static String encode(Message message) {
@@ -38,18 +36,10 @@ final class MessageLines {
   }
 
   static String toJson(Object value) {
-    try {
-      return JSON.writeValueAsString(value);
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException(e);
-    }
+    return JSON.writeValueAsString(value);
   }
 
   static <T> T fromJson(String text, Class<T> type) {
-    try {
-      return JSON.readValue(text, type);
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException(e);
-    }
+    return JSON.readValue(text, type);
   }
 }

@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
 
 /** One ssh process, and the agent at its other end. Thread-safe. */
 final class SshSession {
@@ -96,7 +97,7 @@ final class SshSession {
           onLine.accept(line);
         }
         onEnd.accept(whyEnded("the session has ended"));
-      } catch (IOException | UncheckedIOException e) {
+      } catch (IOException | JacksonException e) {
         onEnd.accept(whyEnded(e.getMessage())); // the last line may be incomplete
       }
     });

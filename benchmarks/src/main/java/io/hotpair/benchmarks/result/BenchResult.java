@@ -1,8 +1,5 @@
 package io.hotpair.benchmarks.result;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +11,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The complete result of a benchmark command, as written to JSON.
@@ -30,9 +30,14 @@ public record BenchResult(
     List<RunResult> runs,
     List<Spread> spreads,
     List<Ratio> ratios) {
-  /** Reads and writes all result files. It ignores keys that this build does not know. */
-  public static final ObjectMapper JSON =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+  /**
+   * Reads and writes all result files, as earlier releases did. It ignores keys that this build
+   * does not know, and accepts files that lack newer ones.
+   */
+  public static final JsonMapper JSON =
+      JsonMapper.builderWithJackson2Defaults()
+          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .build();
 
   /** These figures are 0 in many runs. */
   private static final Set<String> WITHOUT_RATIO =
@@ -42,7 +47,7 @@ public record BenchResult(
   public static BenchResult read(Path file) {
     try {
       return JSON.readValue(file.toFile(), BenchResult.class);
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       throw new CommandException(
           file + " is not a result file of 'hotpair bench': " + e.getMessage(), e);
     }

@@ -12,19 +12,10 @@ import java.util.stream.Stream;
  * outlives this process.
  */
 public final class ChildJava {
-  /**
-   * Options for every child. They disable JDK 17's safepoint once per second, at which all threads
-   * wait for any descheduled thread. They also enable the optimizing compiler, even if the client
-   * runs without it to measure failovers.
-   */
-  private static final List<String> OPTIONS =
-      List.of(
-          "-XX:+UnlockDiagnosticVMOptions",
-          "-XX:GuaranteedSafepointInterval=0",
-          "-XX:TieredStopAtLevel=4");
+  /** Every child has the optimizing compiler, even if the client measures failovers without it. */
+  private static final List<String> OPTIONS = List.of("-XX:TieredStopAtLevel=4");
 
-  private static final List<String> ONLY_OF_NODES =
-      List.of("-Xmn", "-XX:PerMethodTrapLimit=", "-XX:TypeProfileLevel=");
+  private static final List<String> ONLY_OF_NODES = List.of("-Xmn", "-XX:PerMethodTrapLimit=");
 
   private static final List<String> OF_GATEWAY = List.of("-XX:AutoBoxCacheMax=8192", "-Xmn16m");
 

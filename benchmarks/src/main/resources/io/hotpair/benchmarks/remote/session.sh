@@ -35,8 +35,8 @@ prepare() {
     PATH=$bin:$PATH
   fi
   version=$(java -XX:-UsePerfData -version 2>&1 </dev/null | sed -n 's/.* version "\([0-9]*\).*/\1/p')
-  [ "${version:-0}" -ge 17 ] ||
-    fail "Java 17 or later is not on the PATH of ssh commands. Install it, or give --java-home"
+  [ "${version:-0}" -ge 25 ] ||
+    fail "Java 25 or later is not on the PATH of ssh commands. Install it, or give --java-home"
 
   agent='' memory=''
   root=$(CDPATH='' cd -- "$parent" 2>/dev/null && mktemp -d "$PWD/hotpair-bench-XXXXXXXXXX" 2>/dev/null) ||

@@ -3,7 +3,6 @@ package io.hotpair.benchmarks.remote;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotpair.benchmarks.result.BenchResult;
 import io.hotpair.testing.Program;
 import io.hotpair.testing.TestFiles;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 class BenchmarksArchiveIT {
   @TempDir private Path directory;
@@ -38,11 +38,11 @@ class BenchmarksArchiveIT {
         BenchResult.JSON.readTree(archive.resolve("bom.json").toFile()).get("components");
     assertEquals(TestFiles.list(archive.resolve("lib")).count(), libraries.size() + 1);
     for (JsonNode each : libraries) {
-      String name = each.get("name").asText() + "-" + each.get("version").asText();
+      String name = each.get("name").asString() + "-" + each.get("version").asString();
       Path texts = archive.resolve("licenses").resolve(name + "-jar");
       assertTrue(
           name.startsWith("hotpair-")
-              || each.findValuesAsText("id").contains("Apache-2.0")
+              || each.findValuesAsString("id").contains("Apache-2.0")
               || (Files.exists(texts) && TestFiles.walk(texts).anyMatch(Files::isRegularFile)),
           "add the licence of " + name + " to benchmarks/src/main/licenses");
     }

@@ -69,7 +69,7 @@ class JvmOptionsTest {
     assertEquals("starts\n", run(JAVA, "@pasted", "-cp", CLASS_PATH, Application.class.getName()));
   }
 
-  /** Java 24 and later warn about this program by default. */
+  /** The JVM warns about this program by default. */
   static final class UnsafeProgram {
     private UnsafeProgram() {}
 

@@ -11,8 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotpair.docs.LinksTest;
 import io.hotpair.testing.Program;
 import io.hotpair.testing.TestFiles;
@@ -36,6 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs the unpacked archive from another directory, without Maven or a JDK. */
 class ArchiveIT {
@@ -162,7 +162,7 @@ class ArchiveIT {
   void shouldListEveryLibraryWithItsChecksumAndLicence() throws IOException {
     JsonNode components =
         new ObjectMapper().readTree(archive.resolve("bom.json").toFile()).get("components");
-    List<String> checksums = components.findValuesAsText("content");
+    List<String> checksums = components.findValuesAsString("content");
     List<Path> libraries =
         TestFiles.list(archive.resolve("lib"))
             .filter(jar -> !jar.getFileName().toString().startsWith("hotpair-engine-"))
@@ -173,16 +173,16 @@ class ArchiveIT {
           checksums.contains(run(Program.of("sha256sum", jar)).split(" ", -1)[0]), jar::toString);
     }
     for (JsonNode each : components) {
-      String name = each.get("name").asText() + "-" + each.get("version").asText();
+      String name = each.get("name").asString() + "-" + each.get("version").asString();
       Path texts = archive.resolve("licenses").resolve(name + "-jar");
       assertTrue(
           name.startsWith("hotpair-")
-              || each.findValuesAsText("id").contains("Apache-2.0")
+              || each.findValuesAsString("id").contains("Apache-2.0")
               || (Files.exists(texts) && TestFiles.walk(texts).anyMatch(Files::isRegularFile)),
           "add the licence of " + name + " to engine/dist/src/main/licenses");
       if (each.path("licenses").size() > 1) {
         assertContains(
-            Files.readString(archive.resolve("licenses/README.txt")), each.get("name").asText());
+            Files.readString(archive.resolve("licenses/README.txt")), each.get("name").asString());
       }
     }
   }
@@ -230,8 +230,7 @@ class ArchiveIT {
 
   @Test
   void shouldLoadClassesFromTheClassDataArchiveUntilAJarChanges() throws IOException {
-    // JDK 17 does not archive the classes of a jar whose path has a space.
-    Path own = unpackInto("plain");
+    Path own = unpackInto("with classes");
     String fromArchive = "io.hotpair.engine.cli.Hotpair source: shared objects file";
     assertFalse(runWith(own, "--version", "-Xlog:class+load").contains(fromArchive));
 

@@ -37,7 +37,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs an application with other versions of Hotpair's libraries, or with other packaging. */
 class EmbeddingIT {
@@ -88,7 +87,7 @@ class EmbeddingIT {
   @Test
   void shouldFailOverWithOlderVersionsThatWork() throws IOException {
     String chronicle = "chronicle-queue-5.25ea16 chronicle-wire-2.25ea15 chronicle-threads-2.25ea6";
-    assertEquals(COUNTED, with("disruptor-3.4.4 " + chronicle, "pair").expect(0));
+    assertEquals(COUNTED, with("disruptor-3.4.4 agrona-2.4.1 " + chronicle, "pair").expect(0));
   }
 
   @ParameterizedTest
@@ -200,29 +199,16 @@ class EmbeddingIT {
     assertEquals("", java(JAVA, OPTIONS, "-cp", classPath, MAIN, "node").expect(0));
   }
 
-  /** This JDK, and Java 25 if it is installed. Newer JDKs restrict native access by module. */
-  static Stream<Path> launchers() {
-    Path jdks = JAVA.getParent().getParent().getParent();
-    Stream<Path> newer =
-        TestFiles.list(jdks)
-            .filter(jdk -> jdk.getFileName().toString().contains("25"))
-            .map(jdk -> jdk.resolve("bin/java"))
-            .filter(Files::isExecutable)
-            .limit(1);
-    return Stream.concat(Stream.of(JAVA), newer).distinct();
-  }
-
   /** Follows the instructions in the error message literally. */
-  @ParameterizedTest
-  @MethodSource("launchers")
-  void shouldFailOverOnTheModulePath(Path java) throws IOException {
+  @Test
+  void shouldFailOverOnTheModulePath() throws IOException {
     List<String> module = List.of("-p", compileModule() + ":" + LIB, "-m", "app/" + MAIN, "pair");
-    String refusal = java(java, OPTIONS, module).expect(1);
+    String refusal = java(JAVA, OPTIONS, module).expect(1);
     Matcher remedy = Pattern.compile("java (-cp .* >java-options)\\.").matcher(refusal);
     assertTrue(remedy.find(), refusal);
-    Program.of("sh", "-c", "'" + java + "' " + remedy.group(1)).in(directory).expect(0);
+    Program.of("sh", "-c", "'" + JAVA + "' " + remedy.group(1)).in(directory).expect(0);
 
-    assertEquals(COUNTED, java(java, "@java-options", module).expect(0));
+    assertEquals(COUNTED, java(JAVA, "@java-options", module).expect(0));
   }
 
   private Path compileModule() throws IOException {

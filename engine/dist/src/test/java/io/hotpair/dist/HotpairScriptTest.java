@@ -76,7 +76,7 @@ class HotpairScriptTest {
     write(".mvn/checkout.sh", Files.readString(SCRIPT.resolveSibling(".mvn/checkout.sh")));
     write("bin/mvn", MAVEN);
     write("jdk/bin/java", JAVA);
-    write("jdk/release", "JAVA_VERSION=\"17.0.1\"\n");
+    write("jdk/release", "JAVA_VERSION=\"25.0.1\"\n");
     write(".mvn/java-options", "");
     write("pom.xml", "");
     write("engine/dist/pom.xml", "");
@@ -297,7 +297,16 @@ class HotpairScriptTest {
     assertFalse(Files.readString(home.resolve("options-of-maven")).contains("GC"));
   }
 
-  /** Without this option, Java 17 often keeps the iterators of Aeron's pollers. */
+  @Test
+  void shouldRefuseAnOlderJava() throws IOException, InterruptedException {
+    write("jdk/release", "JAVA_VERSION=\"24.0.2\"\n");
+    Process process = start("--version");
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertEquals(1, process.waitFor(), output);
+    assertTrue(output.matches("hotpair: Java 24 .* too old: .* Java 25 or later\n"), output);
+  }
+
+  /** Without this option, the compiler can keep the iterators of Aeron's pollers. */
   @ParameterizedTest
   @CsvSource({"node", "watchdog", "gateway", "feed"})
   void shouldLimitInlining(String command) throws IOException, InterruptedException {

@@ -1,8 +1,5 @@
 package io.hotpair.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.hotpair.testing.Program;
 import io.hotpair.testing.TestFiles;
 import java.io.IOException;
@@ -10,6 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MappingIterator;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** The unpacked archive, in which a user follows the manual's page on Kubernetes. */
 record Archive(Path home) {
@@ -57,7 +57,7 @@ record Archive(Path home) {
         MappingIterator<JsonNode> objects =
             new YAMLMapper().readerFor(JsonNode.class).readValues(Files.readString(file));
         for (JsonNode each : objects.readAll()) {
-          if (name.equalsIgnoreCase(each.get("kind").asText() + "/" + nameOf(each))) {
+          if (name.equalsIgnoreCase(each.get("kind").asString() + "/" + nameOf(each))) {
             return each;
           }
         }
@@ -67,6 +67,6 @@ record Archive(Path home) {
   }
 
   static String nameOf(JsonNode object) {
-    return object.at("/metadata/name").asText();
+    return object.at("/metadata/name").asString();
   }
 }

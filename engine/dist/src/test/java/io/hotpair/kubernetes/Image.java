@@ -1,12 +1,12 @@
 package io.hotpair.kubernetes;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotpair.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.ObjectMapper;
 
 /** The root file system that the Containerfile describes. This host's /usr is the base image. */
 record Image(Path root, List<String> entrypoint, List<String> environment) {
@@ -35,7 +35,7 @@ record Image(Path root, List<String> entrypoint, List<String> environment) {
         }
         case "ENV" -> environment.add(words[1]);
         case "ENTRYPOINT" ->
-            new ObjectMapper().readTree(words[1]).forEach(word -> entrypoint.add(word.asText()));
+            new ObjectMapper().readTree(words[1]).forEach(word -> entrypoint.add(word.asString()));
         case "#", "FROM", "USER" -> {}
         default -> throw new AssertionError("this test does not carry out: " + line);
       }

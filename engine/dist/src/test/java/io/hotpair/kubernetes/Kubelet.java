@@ -2,12 +2,12 @@ package io.hotpair.kubernetes;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.CloseHelper;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Runs the pods that the scheduler has placed, and reports their readiness. A container that exits
@@ -51,15 +51,15 @@ final class Kubelet implements AutoCloseable {
     boolean hasOwnName = spec.has("subdomain");
     String host =
         hasOwnName
-            ? name + "." + spec.get("subdomain").asText()
-            : object.at("/metadata/labels/app").asText();
+            ? name + "." + spec.get("subdomain").asString()
+            : object.at("/metadata/labels/app").asString();
     Pod pod = new Pod(platform, spec, name, host);
     pods.put(name, pod);
     pod.schedule();
     if (hasOwnName) {
       pod.publish();
     }
-    if (spec.at("/containers/0/image").asText().equals(BROKEN_IMAGE)) {
+    if (spec.at("/containers/0/image").asString().equals(BROKEN_IMAGE)) {
       pod.start(pod.container("false"));
     } else {
       pod.start();
@@ -74,8 +74,8 @@ final class Kubelet implements AutoCloseable {
             .at("/status/conditions")
             .valueStream()
             .anyMatch(each ->
-                each.get("type").asText().equals("Ready")
-                    && each.get("status").asText().equals("True"));
+                each.get("type").asString().equals("Ready")
+                    && each.get("status").asString().equals("True"));
     boolean isReady = pod(name).isReady();
     if (isReady != wasReady) {
       report(name, isReady);

@@ -2,8 +2,6 @@ package io.hotpair.kubernetes;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.hotpair.testing.Await;
 import io.hotpair.testing.Program;
 import io.hotpair.testing.TestFiles;
@@ -17,6 +15,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Does a kubelet's work for one pod of a manifest. Each start is on a new machine. */
 final class Pod implements AutoCloseable {
@@ -51,7 +51,7 @@ final class Pod implements AutoCloseable {
     String name = Archive.nameOf(workload) + "-" + ordinal;
     JsonNode service = workload.at("/spec/serviceName");
     String host =
-        service.isMissingNode() ? Archive.nameOf(workload) : name + "." + service.asText();
+        service.isMissingNode() ? Archive.nameOf(workload) : name + "." + service.asString();
     return new Pod(platform, workload.at("/spec/template/spec"), name, host);
   }
 
@@ -64,10 +64,10 @@ final class Pod implements AutoCloseable {
     mounts.addAll(List.of("ro", "/usr", "/usr", "ro", Image.JDK, Image.JDK));
     mounts.addAll(List.of("ro", bootId, "/proc/sys/kernel/random/boot_id"));
     for (JsonNode mount : container.get("volumeMounts")) {
-      String target = mount.get("mountPath").asText();
-      JsonNode volume = named(spec.get("volumes"), mount.get("name").asText());
+      String target = mount.get("mountPath").asString();
+      JsonNode volume = named(spec.get("volumes"), mount.get("name").asString());
       boolean isClaim = volume.isMissingNode() || volume.has("persistentVolumeClaim");
-      Path source = isClaim ? claim() : machine.resolve(mount.get("name").asText());
+      Path source = isClaim ? claim() : machine.resolve(mount.get("name").asString());
       fill(Files.createDirectories(source), volume);
       Program.of("chgrp", "-R", security("fsGroup"), source).expect(0);
       Program.of("chmod", "2770", source).expect(0);
@@ -85,20 +85,20 @@ final class Pod implements AutoCloseable {
   private void fill(Path directory, JsonNode volume) throws IOException {
     Archive archive = platform.archive();
     if (volume.has("configMap")) {
-      JsonNode files = archive.object("configmap/" + volume.at("/configMap/name").asText());
+      JsonNode files = archive.object("configmap/" + volume.at("/configMap/name").asString());
       for (Map.Entry<String, JsonNode> file : files.get("data").properties()) {
-        Files.writeString(directory.resolve(file.getKey()), file.getValue().asText());
+        Files.writeString(directory.resolve(file.getKey()), file.getValue().asString());
       }
     } else if (volume.has("secret")) {
       String prefix =
           "kubectl create secret generic "
-              + volume.at("/secret/secretName").asText()
+              + volume.at("/secret/secretName").asString()
               + " --from-file=";
       String file = archive.commands(prefix).get(0).substring(prefix.length());
       String mode = Integer.toOctalString(volume.at("/secret/defaultMode").asInt());
       Program.of("install", "-m", mode, archive.home().resolve(file), directory).expect(0);
-    } else if (volume.at("/emptyDir/medium").asText().equals("Memory")) {
-      String size = volume.at("/emptyDir/sizeLimit").asText().replace("i", "");
+    } else if (volume.at("/emptyDir/medium").asString().equals("Memory")) {
+      String size = volume.at("/emptyDir/sizeLimit").asString().replace("i", "");
       Program.of("mount", "-t", "tmpfs", "-o", "size=" + size, "memory", directory).expect(0);
       memories.add(directory);
     }
@@ -106,20 +106,22 @@ final class Pod implements AutoCloseable {
 
   private static JsonNode named(JsonNode list, String name) {
     return list.valueStream()
-        .filter(each -> each.get("name").asText().equals(name))
+        .filter(each -> each.get("name").asString().equals(name))
         .findFirst()
         .orElse(MissingNode.getInstance());
   }
 
   private String security(String field) {
-    return spec.get("securityContext").get(field).asText();
+    return spec.get("securityContext").get(field).asString();
   }
 
   private Map<String, String> variables() {
     Map<String, String> variables = new TreeMap<>();
     for (JsonNode each : container.path("env")) {
-      boolean isAddress = each.at("/valueFrom/fieldRef/fieldPath").asText().equals("status.podIP");
-      variables.put(each.get("name").asText(), isAddress ? address() : each.get("value").asText());
+      boolean isAddress =
+          each.at("/valueFrom/fieldRef/fieldPath").asString().equals("status.podIP");
+      variables.put(
+          each.get("name").asString(), isAddress ? address() : each.get("value").asString());
     }
     return variables;
   }
@@ -163,7 +165,7 @@ final class Pod implements AutoCloseable {
   /** Starts the manifest's container. */
   void start() throws IOException {
     List<String> arguments = new ArrayList<>();
-    container.get("args").forEach(each -> arguments.add(each.asText()));
+    container.get("args").forEach(each -> arguments.add(each.asString()));
     variables()
         .forEach((key, value) -> arguments.replaceAll(a -> a.replace("$(" + key + ")", value)));
     List<String> command = container.path("command").valueStream().map(JsonNode::asText).toList();
@@ -205,7 +207,8 @@ final class Pod implements AutoCloseable {
 
   private boolean passes(String probe) {
     JsonNode request = container.get(probe).get("httpGet");
-    return get(request.get("port").asText(), request.get("path").asText()).run().exitCode() == 0;
+    return get(request.get("port").asString(), request.get("path").asString()).run().exitCode()
+        == 0;
   }
 
   Program get(String portName, String path) {

@@ -37,7 +37,7 @@ final class PasswordPrompt {
     return password;
   }
 
-  @SuppressWarnings("SystemConsoleNull") // It can be null on Java 17.
+  @SuppressWarnings("SystemConsoleNull") // From Java 25, it is null again without a terminal.
   private static char[] readWithoutStty(IOException cause) throws IOException {
     Path input = Path.of("/proc/self/fd/0");
     if (Files.isSymbolicLink(input)

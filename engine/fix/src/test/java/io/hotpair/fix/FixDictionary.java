@@ -8,6 +8,7 @@ import quickfix.IncorrectDataFormat;
 import quickfix.IncorrectTagValue;
 import quickfix.InvalidMessage;
 import quickfix.Message;
+import quickfix.ValidationSettings;
 
 /** Validates the fields, values and types of messages against QuickFIX/J's FIX 4.4 dictionary. */
 final class FixDictionary {
@@ -30,7 +31,8 @@ final class FixDictionary {
     int sum = 1000 + (text.chars().sum() & 0xff);
     try {
       String whole = text + "10=" + Integer.toString(sum).substring(1) + '\1';
-      dictionary.validate(new Message(whole, dictionary, true));
+      ValidationSettings strict = new ValidationSettings();
+      dictionary.validate(new Message(whole, dictionary, strict, true), strict);
     } catch (InvalidMessage
         | IncorrectTagValue
         | IncorrectDataFormat

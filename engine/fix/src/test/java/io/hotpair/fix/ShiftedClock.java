@@ -38,11 +38,6 @@ final class ShiftedClock implements SystemTimeSource {
     return LocalDateTime.ofInstant(Instant.ofEpochMilli(getTime()), ZoneOffset.UTC);
   }
 
-  @Override
-  public long getTimeFromNanos() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-  }
-
   /** Runs a FIX node with the clock in the parent of its directory. */
   public static void main(String[] arguments) throws InterruptedException {
     ShiftedClock clock = new ShiftedClock(Path.of(System.getProperty("hotpair.dir")).getParent());

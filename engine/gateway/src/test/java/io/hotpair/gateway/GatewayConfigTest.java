@@ -138,8 +138,9 @@ class GatewayConfigTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '`',
       value = {
-        "users | '' | needs entries like",
+        "users | `` | needs entries like",
         "users | toolong=session:a | 'toolong=session:a' is invalid",
         "users | a=session:a b=stream:s | is invalid",
         "users | a=stream:s b=stream:s | is invalid",

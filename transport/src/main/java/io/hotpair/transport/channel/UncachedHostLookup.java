@@ -4,7 +4,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.util.Arrays;
 
 /**
  * Resolves host names with the JVM's resolver, but without its cache. That cache keeps an address
@@ -16,10 +15,7 @@ import java.util.Arrays;
  * takes.
  */
 public final class UncachedHostLookup {
-  /**
-   * The JDK's internal lookup method, or null if it is not accessible. It takes the host name and,
-   * on Java 17, a preferred address.
-   */
+  /** The JDK's internal lookup method, or null if it is not accessible. */
   private static final Method RESOLVE = findResolve();
 
   private UncachedHostLookup() {}
@@ -36,8 +32,7 @@ public final class UncachedHostLookup {
       return InetAddress.getAllByName(host);
     }
     try {
-      Object[] arguments = Arrays.copyOf(new Object[] {host}, RESOLVE.getParameterCount());
-      return (InetAddress[]) RESOLVE.invoke(null, arguments);
+      return (InetAddress[]) RESOLVE.invoke(null, host);
     } catch (InvocationTargetException e) {
       if (e.getCause() instanceof UnknownHostException unknown) {
         throw unknown;
@@ -54,18 +49,13 @@ public final class UncachedHostLookup {
   }
 
   private static Method findResolve() {
-    for (Method method : InetAddress.class.getDeclaredMethods()) {
-      if (method.getName().equals("getAddressesFromNameService") && hasKnownSignature(method)) {
-        return method.trySetAccessible() ? method : null;
-      }
+    try {
+      Method method =
+          InetAddress.class.getDeclaredMethod("getAddressesFromNameService", String.class);
+      boolean isUsable = method.getReturnType() == InetAddress[].class && method.trySetAccessible();
+      return isUsable ? method : null;
+    } catch (NoSuchMethodException e) {
+      return null;
     }
-    return null;
-  }
-
-  private static boolean hasKnownSignature(Method method) {
-    Class<?>[] parameters = method.getParameterTypes();
-    return method.getReturnType() == InetAddress[].class
-        && (Arrays.equals(parameters, new Class<?>[] {String.class})
-            || Arrays.equals(parameters, new Class<?>[] {String.class, InetAddress.class}));
   }
 }

@@ -77,6 +77,7 @@ class SystemSettingsTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '`',
       value = {
         "component.matching.replicas = c, a|component.matching.replicas = c, d|'d' is not in"
             + " system.hosts [a, b, c]",

@@ -1,17 +1,16 @@
 package io.hotpair.engine.process;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 
 /**
  * Parses JSON, such as a line of an event log. Objects become maps, arrays become lists, integers
@@ -35,7 +34,7 @@ public final class JsonReader {
    *     position
    */
   public static Map<String, Object> object(String text) {
-    try (JsonParser parser = FACTORY.createParser(text.toCharArray())) {
+    try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text.toCharArray())) {
       String cause = "it must be one object";
       try {
         Map<String, Object> members =
@@ -43,26 +42,24 @@ public final class JsonReader {
         if (members != null && parser.nextToken() == null) {
           return members;
         }
-      } catch (JsonProcessingException e) {
+      } catch (JacksonException e) {
         cause = e.getOriginalMessage();
       }
       long position = parser.currentLocation().getCharOffset();
       throw new IllegalArgumentException("not JSON, at character " + position + ": " + cause);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 
-  private static Map<String, Object> members(JsonParser parser) throws IOException {
+  private static Map<String, Object> members(JsonParser parser) {
     Map<String, Object> members = new LinkedHashMap<>();
-    for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+    for (String name = parser.nextName(); name != null; name = parser.nextName()) {
       parser.nextToken();
       members.put(name, value(parser));
     }
     return members;
   }
 
-  private static Object value(JsonParser parser) throws IOException {
+  private static Object value(JsonParser parser) {
     return switch (parser.currentToken()) {
       case START_OBJECT -> members(parser);
       case START_ARRAY -> {

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /** Finds an installed JDK whose feature release differs from that of the running JDK. */
 final class OtherJava {
-  private static final int OLDEST = 17;
+  /** An older JDK cannot load Hotpair's classes. */
+  private static final int OLDEST = 25;
 
   private OtherJava() {}
 

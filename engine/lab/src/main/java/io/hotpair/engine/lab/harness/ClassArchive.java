@@ -59,8 +59,6 @@ public final class ClassArchive {
           classPath,
           training.getName(),
           scratch.toString());
-      Files.write(
-          classes, Files.readAllLines(classes).stream().filter(ClassArchive::isSafe).toList());
       run(
           "writing the archive",
           scratch,
@@ -73,14 +71,6 @@ public final class ClassArchive {
     } finally {
       IoUtil.delete(scratch.toFile(), true);
     }
-  }
-
-  /**
-   * Returns whether a line of the class list can be archived. JDK 17 crashes on a lambda that
-   * implements an interface with Java 5 bytecode, which picocli has.
-   */
-  private static boolean isSafe(String line) {
-    return !(line.startsWith("@lambda-proxy") && line.contains("picocli/"));
   }
 
   /** The JVM archives only jars, and they must be a prefix of the class path at run time. */

@@ -25,12 +25,6 @@ public final class JavaCommand {
           "-Xm", "-XX:+Use", "-XX:MaxDirectMemorySize", "-Dhotpair.", "-javaagent", "-agentlib");
 
   /**
-   * The options that the {@code hotpair} script has chosen for this JDK. Another may refuse them.
-   */
-  private static final List<String> OF_THIS_JDK =
-      List.of(ClassArchive.OPTION, "-XX:TrimNativeHeapInterval=");
-
-  /**
    * The JVM options for processes that send heartbeats. The {@code hotpair} script starts nodes and
    * watchdogs with the same options.
    *
@@ -40,8 +34,6 @@ public final class JavaCommand {
    *       failover code.
    *   <li>{@code OmitStackTraceInFastThrow} is off, because the previous option would make compiled
    *       code throw even its first exception without a stack trace.
-   *   <li>{@code TypeProfileLevel} prevents another side effect: Java 17 would allocate an iterator
-   *       for each loop over a list.
    *   <li>{@code FreqInlineSize} keeps the compiler from compiling the same long methods into each
    *       of their callers.
    *   <li>Without {@code UseDynamicNumberOfCompilerThreads}, all compiler threads exist when the
@@ -57,7 +49,6 @@ public final class JavaCommand {
           "-XX:-UsePerfData",
           "-XX:PerMethodTrapLimit=0",
           "-XX:-OmitStackTraceInFastThrow",
-          "-XX:TypeProfileLevel=121",
           "-XX:FreqInlineSize=110",
           "-XX:-UseDynamicNumberOfCompilerThreads");
 
@@ -106,7 +97,7 @@ public final class JavaCommand {
           .ifPresent(
               archive -> command.addAll(List.of(ClassArchive.OPTION + archive, "-Xlog:cds=off")));
     } else {
-      command.removeIf(option -> OF_THIS_JDK.stream().anyMatch(option::startsWith));
+      command.removeIf(option -> option.startsWith(ClassArchive.OPTION)); // it fits one JDK
     }
     command.addAll(Collector.applyTo(OF_NODES));
     command.addAll(UserOptions.maxHeap(System.getenv()));

@@ -29,7 +29,7 @@ class JavaCommandTest {
     Files.copy(TestFiles.HOME.resolve("hotpair"), home.resolve("hotpair"));
     Files.createFile(home.resolve("java-options"));
     Files.createFile(Files.createDirectory(home.resolve("lib")).resolve("hotpair-tools-1.jar"));
-    Files.writeString(home.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
+    Files.writeString(home.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
     Path java = Files.createDirectory(home.resolve("bin")).resolve("java");
     assertTrue(
         Files.writeString(java, "#!/bin/sh\nprintf '%s\\n' \"$@\"\n").toFile().setExecutable(true));

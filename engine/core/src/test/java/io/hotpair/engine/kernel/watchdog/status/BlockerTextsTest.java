@@ -44,7 +44,7 @@ class BlockerTextsTest {
           .map(reason -> Blocker.of(reason, AWAITED))
           .toList();
 
-  /** Java 17 cannot check that the texts cover a sealed type. */
+  /** The compiler does not check that the texts cover these sealed types. */
   @Test
   void shouldHaveATextAndARunbookForEveryReasonAndRemedy() {
     assertEquals(
