@@ -9,10 +9,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A built checkout, its unpacked archive, and the jars of its public API. */
-record Release(Path checkout, Path home, List<Path> jars) {
+/** A built checkout, its unpacked archive, the jars of its public API, and the JDK that runs it. */
+record Release(Path checkout, Path home, List<Path> jars, String jdk) {
+  private static final String OWN_JDK = System.getProperty("java.home");
+
+  /** Builds the last release. It runs on the JDK in {@code -Dlast.release.jdk}, if that is set. */
   static Release buildLast(Path directory) throws IOException {
-    return unpack(LastRelease.build(directory), directory.resolve("archive"));
+    Release last = unpack(LastRelease.build(directory), directory.resolve("archive"));
+    String jdk = System.getProperty("last.release.jdk", OWN_JDK);
+    return new Release(last.checkout, last.home, last.jars, jdk);
   }
 
   static Release unpack(Path checkout, Path home) throws IOException {
@@ -23,7 +28,7 @@ record Release(Path checkout, Path home, List<Path> jars) {
     String version =
         archive.get(0).getFileName().toString().replaceAll("^hotpair|[.]tar[.]gz$", "");
     jars.add(checkout.resolve("engine/kit/target/hotpair-test-kit" + version + ".jar"));
-    return new Release(checkout, home, jars);
+    return new Release(checkout, home, jars, OWN_JDK);
   }
 
   private static List<Path> files(Path directory, String pattern) {
@@ -34,6 +39,7 @@ record Release(Path checkout, Path home, List<Path> jars) {
 
   Program hotpair(Object... arguments) {
     return Program.of(home.resolve("hotpair"), arguments)
+        .env("JAVA_HOME", jdk)
         .env("HOTPAIR_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1")
         .env("HOTPAIR_WARM_UP", "off");
   }

@@ -17,7 +17,7 @@ public final class SupportedLibraries {
   private static final Library DRIVER =
       new Library("io.aeron", "aeron-driver", AERON_MINOR + ".0", "io.aeron.driver.MediaDriver");
   static final Library AGRONA =
-      new Library("org.agrona", "agrona", "2.7.2", "org.agrona.SystemUtil");
+      new Library("org.agrona", "agrona", "2.4.1", "org.agrona.SystemUtil");
 
   private SupportedLibraries() {}
 
