@@ -129,7 +129,7 @@ class ManifestsIT {
   void shouldObeyASigtermThatArrivesBeforeTheJvmRuns() throws IOException {
     Path java = Files.createDirectories(image.root().resolve("slow/bin")).resolve("java");
     Files.writeString(java, "#!/bin/sh\necho starting\nexec sleep 600\n");
-    Files.writeString(image.root().resolve("slow/release"), "JAVA_VERSION=\"17\"\n");
+    Files.writeString(image.root().resolve("slow/release"), "JAVA_VERSION=\"25\"\n");
     assertTrue(java.toFile().setExecutable(true, false));
     Pod node = workloads.get(NODES).get(0);
     node.schedule();

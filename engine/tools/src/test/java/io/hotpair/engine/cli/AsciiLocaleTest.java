@@ -48,7 +48,12 @@ class AsciiLocaleTest {
   }
 
   private String run(String locale, String... arguments) throws IOException {
-    List<String> options = List.of("-XX:TieredStopAtLevel=1", "-cp", asciiClassPath());
+    List<String> options =
+        List.of(
+            "--enable-native-access=ALL-UNNAMED",
+            "-XX:TieredStopAtLevel=1",
+            "-cp",
+            asciiClassPath());
     Program hotpair = Program.of(Program.JAVA, options, Hotpair.class.getName(), arguments);
     Program.Result result = hotpair.env("LC_ALL", locale).run();
     assertTrue(result.exitCode() > 0, result.err());
