@@ -35,7 +35,9 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- The transport extends this version's internal classes, and the benchmarks need the same Aeron Cluster. -->
     <aeron.version>1.51.0</aeron.version>
-    <agrona.version>2.7.2</agrona.version>
+    <!-- Users' services get this version. Agrona 2.7 sorts buffers in another order, so a service
+         could diverge during an upgrade, or replay its journal with other results. -->
+    <agrona.version>2.4.1</agrona.version>
     <sbe.version>1.38.1</sbe.version>
     <disruptor.version>4.0.0</disruptor.version>
     <chronicle-queue.version>2026.4</chronicle-queue.version>
@@ -55,7 +57,8 @@
     <tls-channel.version>0.10.1</tls-channel.version>
     <nassau.version>1.0.0</nassau.version>
     <quickfixj.version>3.0.2</quickfixj.version>
-    <mina.version>2.2.10</mina.version>
+    <!-- QuickFIX/J needs a class that 2.2.10 lacks. -->
+    <mina.version>2.2.9</mina.version>
     <ratis.version>3.3.0</ratis.version>
     <jackson.version>3.3.1</jackson.version>
     <echarts.version>6.0.0</echarts.version>

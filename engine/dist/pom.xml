@@ -297,11 +297,6 @@
                     <artifactItem>
                       <groupId>org.agrona</groupId>
                       <artifactId>agrona</artifactId>
-                      <version>2.4.1</version>
-                    </artifactItem>
-                    <artifactItem>
-                      <groupId>org.agrona</groupId>
-                      <artifactId>agrona</artifactId>
                       <version>2.2.4</version>
                     </artifactItem>
                     <artifactItem>
@@ -312,7 +307,7 @@
                     <artifactItem>
                       <groupId>io.aeron</groupId>
                       <artifactId>aeron-all</artifactId>
-                      <version>1.47.4</version>
+                      <version>1.46.9</version>
                     </artifactItem>
                     <artifactItem>
                       <groupId>io.aeron</groupId>

@@ -20,7 +20,7 @@ final class SessionScript {
   static final String REQUEST = "hotpair-next-file";
 
   private static final List<String> CLIENT_OPTIONS =
-      List.of("-Xms512m", "-Xmx2g", "-XX:MaxDirectMemorySize=8g", "-XX:+UnlockDiagnosticVMOptions");
+      List.of("-Xms512m", "-Xmx2g", "-XX:MaxDirectMemorySize=8g");
   private static final List<String> SERVER_OPTIONS = List.of("-Xmx256m", "-XX:TieredStopAtLevel=1");
 
   /** The variables that affect the measured processes. */

@@ -87,7 +87,7 @@ class EmbeddingIT {
   @Test
   void shouldFailOverWithOlderVersionsThatWork() throws IOException {
     String chronicle = "chronicle-queue-5.25ea16 chronicle-wire-2.25ea15 chronicle-threads-2.25ea6";
-    assertEquals(COUNTED, with("disruptor-3.4.4 agrona-2.4.1 " + chronicle, "pair").expect(0));
+    assertEquals(COUNTED, with("disruptor-3.4.4 " + chronicle, "pair").expect(0));
   }
 
   @ParameterizedTest
@@ -128,7 +128,7 @@ class EmbeddingIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"1.47.4, true", "1.47.4, false", "1.49.3, true", "1.49.3, false"})
+  @CsvSource({"1.46.9, true", "1.46.9, false", "1.49.3, true", "1.49.3, false"})
   void shouldFailOverBesideTheApplicationsOwnAeron(String version, boolean isFirst) {
     Path aeron = TARGET.resolve("other-versions/aeron-all-" + version + ".jar");
     String classPath =

@@ -1,15 +1,25 @@
 package io.hotpair.transport.driver;
 
 import static io.hotpair.testing.TextAssertions.assertContains;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SupportedLibrariesTest {
+  /** A service may sort buffers, so another order would change the results of its journal. */
+  @Test
+  void shouldSortBuffersAsEarlierReleasesDid() {
+    UnsafeBuffer first = new UnsafeBuffer("GOOG    ".getBytes(US_ASCII));
+    UnsafeBuffer second = new UnsafeBuffer("AAPL    ".getBytes(US_ASCII));
+    assertEquals(-1, Integer.signum(first.compareTo(second)));
+  }
+
   @Test
   void shouldAcceptAndRecommendTheBuildsVersions() {
     assertDoesNotThrow(SupportedLibraries::require);

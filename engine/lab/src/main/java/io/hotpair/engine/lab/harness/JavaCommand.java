@@ -97,7 +97,8 @@ public final class JavaCommand {
           .ifPresent(
               archive -> command.addAll(List.of(ClassArchive.OPTION + archive, "-Xlog:cds=off")));
     } else {
-      command.removeIf(option -> option.startsWith(ClassArchive.OPTION)); // it fits one JDK
+      // Another JDK cannot use this JDK's class data archive.
+      command.removeIf(option -> option.startsWith(ClassArchive.OPTION));
     }
     command.addAll(Collector.applyTo(OF_NODES));
     command.addAll(UserOptions.maxHeap(System.getenv()));
