@@ -29,7 +29,7 @@
     <dependency>
       <groupId>exchange.core2</groupId>
       <artifactId>exchange-core</artifactId>
-      <version>0.6.0</version>
+      <version>0.5.3</version>
       <!-- Hotpair provides newer versions of these. -->
       <exclusions>
         <exclusion>
