@@ -301,6 +301,7 @@ class HotpairScriptTest {
   void shouldRefuseAnOlderJava() throws IOException, InterruptedException {
     write("jdk/release", "JAVA_VERSION=\"24.0.2\"\n");
     Process process = start("--version");
+    process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     assertEquals(1, process.waitFor(), output);
     assertTrue(output.matches("hotpair: Java 24 .* too old: .* Java 25 or later\n"), output);
