@@ -59,6 +59,7 @@
     <quickfixj.version>3.0.2</quickfixj.version>
     <!-- QuickFIX/J needs a class that 2.2.10 lacks. -->
     <mina.version>2.2.9</mina.version>
+    <!-- ratis-metrics-default could not be resolved in 3.3.1. -->
     <ratis.version>3.3.0</ratis.version>
     <jackson.version>3.3.1</jackson.version>
     <echarts.version>6.0.0</echarts.version>

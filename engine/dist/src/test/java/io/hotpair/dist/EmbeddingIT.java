@@ -58,9 +58,9 @@ class EmbeddingIT {
   @TempDir private Path directory;
   private final int portBase = FreePorts.findBase();
 
-  private Program java(Path java, Object... words) {
+  private Program java(Object... words) {
     return Program.of(
-            java,
+            JAVA,
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
             "-Dhotpair.port.base=" + portBase,
@@ -81,7 +81,7 @@ class EmbeddingIT {
       first.append(Files.copy(jar, copy, StandardCopyOption.REPLACE_EXISTING)).append(':');
     }
     String classPath = first.toString() + TARGET.resolve("test-classes") + ":" + LIB + "/*";
-    return java(JAVA, OPTIONS, "-cp", classPath, MAIN, role);
+    return java(OPTIONS, "-cp", classPath, MAIN, role);
   }
 
   @Test
@@ -140,7 +140,7 @@ class EmbeddingIT {
     int port = portBase + 99;
     assertEquals(
         COUNTED + "Aeron " + version + "\n",
-        java(JAVA, OPTIONS, "-cp", classPath, AeronApplication.class.getName(), port).expect(0));
+        java(OPTIONS, "-cp", classPath, AeronApplication.class.getName(), port).expect(0));
   }
 
   @Test
@@ -172,8 +172,7 @@ class EmbeddingIT {
           () -> "redundancy in: " + cluster.output("cluster"),
           cluster::assertAlive,
           () -> cluster.output("cluster").lines().anyMatch("redundant"::equals));
-      assertEquals(
-          "counted 100\n", java(JAVA, OPTIONS, "-cp", classPath, MAIN, "sender").expect(0));
+      assertEquals("counted 100\n", java(OPTIONS, "-cp", classPath, MAIN, "sender").expect(0));
     }
   }
 
@@ -196,19 +195,19 @@ class EmbeddingIT {
       }
     }
     String classPath = fat + ":" + TARGET.resolve("test-classes");
-    assertEquals("", java(JAVA, OPTIONS, "-cp", classPath, MAIN, "node").expect(0));
+    assertEquals("", java(OPTIONS, "-cp", classPath, MAIN, "node").expect(0));
   }
 
   /** Follows the instructions in the error message literally. */
   @Test
   void shouldFailOverOnTheModulePath() throws IOException {
     List<String> module = List.of("-p", compileModule() + ":" + LIB, "-m", "app/" + MAIN, "pair");
-    String refusal = java(JAVA, OPTIONS, module).expect(1);
+    String refusal = java(OPTIONS, module).expect(1);
     Matcher remedy = Pattern.compile("java (-cp .* >java-options)\\.").matcher(refusal);
     assertTrue(remedy.find(), refusal);
     Program.of("sh", "-c", "'" + JAVA + "' " + remedy.group(1)).in(directory).expect(0);
 
-    assertEquals(COUNTED, java(JAVA, "@java-options", module).expect(0));
+    assertEquals(COUNTED, java("@java-options", module).expect(0));
   }
 
   private Path compileModule() throws IOException {
