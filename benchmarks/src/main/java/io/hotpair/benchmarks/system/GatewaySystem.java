@@ -25,7 +25,7 @@ public record GatewaySystem(String name, HotpairSystem cluster, int users, Other
   private static final Pattern PORT = Pattern.compile("listens on [0-9.]+:([0-9]+)");
   private static final int MAX_CLIENTS = 256;
 
-  /** As the manual advises for many users. A heap would otherwise grow by full collections. */
+  /** The initial heap that the manual names for many users. */
   private static final String HEAP = "-Xms1g";
 
   public GatewaySystem(HotpairSystem cluster) {

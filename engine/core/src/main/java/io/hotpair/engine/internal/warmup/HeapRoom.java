@@ -10,7 +10,7 @@ import java.util.Set;
  * garbage collection or an {@link OutOfMemoryError} would hit both.
  */
 final class HeapRoom {
-  /** The serial and the parallel collector pause for a full collection when these pools grow. */
+  /** The serial and the parallel collector run a full collection when these reach their maximum. */
   private static final Set<String> OLD_POOLS = Set.of("Tenured Gen", "PS Old Gen");
 
   /** Room for the objects that one young collection promotes. */
@@ -40,7 +40,7 @@ final class HeapRoom {
       return limitBytes - usedBytes();
     }
     MemoryUsage old = oldPool.getUsage();
-    return Math.min(limitBytes, old.getCommitted() - MARGIN_BYTES) - old.getUsed();
+    return Math.min(limitBytes, old.getMax() - MARGIN_BYTES) - old.getUsed();
   }
 
   private long usedBytes() {
