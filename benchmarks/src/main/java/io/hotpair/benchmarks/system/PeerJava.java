@@ -24,9 +24,7 @@ final class PeerJava {
           "-Dagrona.disable.bounds.checks=true",
           // The remaining options remove JVM pauses, as they do for Hotpair.
           "-XX:-UsePerfData",
-          "-XX:MetaspaceSize=256m",
-          "-XX:+UnlockDiagnosticVMOptions",
-          "-XX:GuaranteedSafepointInterval=0");
+          "-XX:MetaspaceSize=256m");
 
   private PeerJava() {}
 

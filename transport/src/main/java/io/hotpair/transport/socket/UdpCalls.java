@@ -45,7 +45,7 @@ final class UdpCalls {
 
   private static @Nullable Method link() {
     try {
-      // Without Hotpair's JVM options, newer JDKs would warn about loading JNA.
+      // Without Hotpair's JVM options, the JDK would warn about loading JNA.
       if (!Object.class.getModule().isExported("sun.nio.ch", UdpCalls.class.getModule())
           || !Platform.isLinux()
           || !Platform.is64Bit()) {
