@@ -2,6 +2,7 @@ package io.hotpair.benchmarks.page;
 
 import io.hotpair.benchmarks.result.BenchResult;
 import io.hotpair.benchmarks.result.Spread;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,16 +45,46 @@ record Conclusions(Map<Section, SectionResult> results) {
         peer(Section.STOPPED, SectionLayout.GAP));
   }
 
-  /** Returns the sentence with Hotpair's worst comparisons, which the README repeats. */
+  /** Returns the sentence with the comparisons that Hotpair lost, which the README repeats. */
   Optional<String> losses() {
+    List<String> lost =
+        Stream.of(
+                slowestSlice(),
+                ifHigher("its launch takes %s against %s ms", Section.COLD, SectionLayout.LAUNCH),
+                ifHigher(
+                    "its typical cold p99 is %s against %s µs", Section.COLD, SectionLayout.P99),
+                ifHigher(
+                    "it stores %s against %s bytes per order",
+                    Section.HEADLINE, SectionLayout.DISK))
+            .flatMap(Optional::stream)
+            .toList();
+    if (lost.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> clauses = new ArrayList<>(lost);
+    if (clauses.size() > 1) {
+      clauses.add("and " + clauses.removeLast());
+    }
+    return Optional.of("Compared with Aeron Cluster, " + String.join(", ", clauses) + ".");
+  }
+
+  private Optional<String> slowestSlice() {
+    Optional<Double> own =
+        ownValues(Section.SATURATION, SectionLayout.SATURATED_RATE).map(Spread::least);
+    Optional<Double> peer =
+        peerValues(Section.SATURATION, SectionLayout.SATURATED_RATE).map(Spread::least);
     return sentence(
-        "Its saturated rate falls as low as %s orders/s against Aeron Cluster's %s, its launch takes %s against %s ms, and it stores %s against %s bytes per order.",
-        ownValues(Section.SATURATION, SectionLayout.SATURATED_RATE).map(Conclusions::least),
-        peerValues(Section.SATURATION, SectionLayout.SATURATED_RATE).map(Conclusions::least),
-        own(Section.COLD, SectionLayout.LAUNCH),
-        peer(Section.COLD, SectionLayout.LAUNCH),
-        own(Section.HEADLINE, SectionLayout.DISK),
-        peer(Section.HEADLINE, SectionLayout.DISK));
+            "its saturated rate falls as low as %s against %s orders/s",
+            own.map(Tables::rounded), peer.map(Tables::rounded))
+        .filter(_ -> own.orElseThrow() < peer.orElseThrow());
+  }
+
+  /** Returns the clause with both medians, if Hotpair's is the higher one. */
+  private Optional<String> ifHigher(String form, Section section, Row row) {
+    return sentence(form, own(section, row), peer(section, row))
+        .filter(_ ->
+            ownValues(section, row).orElseThrow().median()
+                > peerValues(section, row).orElseThrow().median());
   }
 
   /** Returns the sentence with Hotpair's worst latencies, which the README repeats. */
@@ -80,10 +111,6 @@ record Conclusions(Map<Section, SectionResult> results) {
         .flatMap(peer -> Tables.pairsWith(results.get(section).bench(), row, peer))
         .map(Tables::doubt)
         .orElse("");
-  }
-
-  private static String least(Spread values) {
-    return Tables.rounded(values.least());
   }
 
   private static String most(Spread values) {

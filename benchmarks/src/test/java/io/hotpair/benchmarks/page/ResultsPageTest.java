@@ -104,8 +104,21 @@ class ResultsPageTest {
             Section.HEADLINE, pairs("", "disk bytes/op", 412, 337));
     assertContains(
         ReadmeResults.update(README, results),
-        "loses.** Its saturated rate falls as low as 100 orders/s against Aeron Cluster's 400, its"
-            + " launch takes 30 against 20 ms, and it stores 412 against 337 bytes per order.");
+        "loses.** Compared with Aeron Cluster, its saturated rate falls as low as 100 against 400"
+            + " orders/s, its launch takes 30 against 20 ms, and it stores 412 against 337 bytes"
+            + " per order.");
+  }
+
+  @Test
+  void shouldNotCallAWinALoss() {
+    Map<Section, SectionResult> results =
+        Map.of(
+            Section.SATURATION, pairs("1 session", "answers/s", 900, 500, 450, 400, 800, 600),
+            Section.COLD, pairs("", "launch to first answer ms", 30, 20),
+            Section.HEADLINE, pairs("", "disk bytes/op", 300, 337));
+    assertContains(
+        ReadmeResults.update(README, results),
+        "loses.** Compared with Aeron Cluster, its launch takes 30 against 20 ms.\n");
   }
 
   @Test
