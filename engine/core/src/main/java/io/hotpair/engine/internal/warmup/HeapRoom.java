@@ -16,15 +16,22 @@ final class HeapRoom {
   /** Room for the objects that one young collection promotes. */
   private static final long MARGIN_BYTES = 3 << 20;
 
+  /**
+   * How far the old generation may grow if it has less committed room, as after a replay. More
+   * would admit large service instances, whose construction stalls both nodes.
+   */
+  private static final long GROWTH_BYTES = 32 << 20;
+
   private static final int SHARE_OF_FREE_HEAP = 4;
 
   private final Runtime runtime = Runtime.getRuntime();
   private final long limitBytes;
+  private final long grownOldBytes;
 
   /** Null with any other collector. */
   private final MemoryPoolMXBean oldPool;
 
-  /** Grants a quarter of the heap that is free now. */
+  /** Grants at most a quarter of the heap that is free now. */
   HeapRoom() {
     limitBytes = usedBytes() + (runtime.maxMemory() - usedBytes()) / SHARE_OF_FREE_HEAP;
     oldPool =
@@ -32,6 +39,7 @@ final class HeapRoom {
             .filter(pool -> OLD_POOLS.contains(pool.getName()))
             .findAny()
             .orElse(null);
+    grownOldBytes = oldPool == null ? 0 : oldPool.getUsage().getUsed() + GROWTH_BYTES;
   }
 
   /** Returns the remaining room, which is negative once it is used up. */
@@ -40,7 +48,8 @@ final class HeapRoom {
       return limitBytes - usedBytes();
     }
     MemoryUsage old = oldPool.getUsage();
-    return Math.min(limitBytes, old.getMax() - MARGIN_BYTES) - old.getUsed();
+    long capacity = Math.min(old.getMax(), Math.max(old.getCommitted(), grownOldBytes));
+    return Math.min(limitBytes, capacity - MARGIN_BYTES) - old.getUsed();
   }
 
   private long usedBytes() {

@@ -11,20 +11,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs real collectors, because the room depends on when they start a full collection. */
 class HeapRoomTest {
-  private static final int HEAP_MIB = 256;
   private static final int STATE_MIB = 100;
 
   @ParameterizedTest
   @ValueSource(strings = {"-XX:+UseSerialGC", "-XX:+UseParallelGC"})
-  void shouldGrantAQuarterOfTheFreeHeapWithoutAFullCollection(String collector) {
-    List<String> options =
-        List.of(collector, "-Xmn4m", "-Xms48m", "-Xmx" + HEAP_MIB + "m", "-Xlog:gc:stderr");
+  void shouldLetAGrownHeapGrowALittleMoreWithoutAFullCollection(String collector) {
+    List<String> options = List.of(collector, "-Xmn4m", "-Xms48m", "-Xmx1g", "-Xlog:gc:stderr");
 
     Program.Result result = Program.java(options, GrownNode.class).run();
 
     assertEquals(0, result.exitCode(), result.err());
-    // Up to a young generation of the state has not been promoted yet.
-    assertEquals((HEAP_MIB - STATE_MIB) / 4.0, Double.parseDouble(result.out()), 4);
+    // The room is 32 MiB less a margin of 3. A young collection in between can promote up to 4.
+    assertEquals(29, Double.parseDouble(result.out()), 4);
     assertFalse(result.err().contains("Pause Full"), result.err());
   }
 
