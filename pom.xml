@@ -365,7 +365,9 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.16.0</version>
+        <!-- 3.16.0 takes a module's descriptor in target/classes for a changed dependency. Every
+             build would compile core's tests again, and all modules that depend on core. -->
+        <version>3.15.0</version>
         <configuration>
           <compilerArgs>
             <!-- By default, each concatenation generates classes when it first runs. That delays the
