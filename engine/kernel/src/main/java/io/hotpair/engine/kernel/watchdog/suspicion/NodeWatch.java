@@ -197,7 +197,11 @@ public final class NodeWatch {
   }
 
   void stuck(boolean isStuck, long nowNs) {
-    stuckAtNs = !isStuck ? NEVER : stuckAtNs == NEVER ? nowNs : stuckAtNs;
+    if (!isStuck) {
+      stuckAtNs = NEVER;
+    } else if (stuckAtNs == NEVER) {
+      stuckAtNs = nowNs;
+    }
   }
 
   /**
