@@ -18,7 +18,7 @@ record Conclusions(Map<Section, SectionResult> results) {
 
   private Optional<String> latency() {
     return sentence(
-        "Once warm, Hotpair answers an order in a median of %s µs against Aeron Cluster's %s µs, and its p99 is %s against %s µs.",
+        "On shared cores, after a warm-up, Hotpair answers an order in a median of %s µs against Aeron Cluster's %s µs, and its p99 is %s against %s µs.",
         own(Section.HEADLINE, SectionLayout.P50),
         peer(Section.HEADLINE, SectionLayout.P50),
         own(Section.HEADLINE, SectionLayout.P99),
@@ -38,7 +38,7 @@ record Conclusions(Map<Section, SectionResult> results) {
 
   private Optional<String> failover() {
     return sentence(
-        "Clients wait %s against %s ms after the primary is killed, and %s against %s ms after it hangs.",
+        "Its clients wait %s against %s ms after the primary is killed, and %s against %s ms after it hangs in a calm cluster, with Aeron Cluster's timeouts reduced.",
         own(Section.KILLED, SectionLayout.GAP),
         peer(Section.KILLED, SectionLayout.GAP),
         own(Section.STOPPED, SectionLayout.GAP),

@@ -62,7 +62,8 @@ final class ResultsPage {
         """
         All processes ran on one machine, shared its cores, and communicated without leaving it.
         **Nothing here was measured on a real network.** A load with a rate is open-loop, and latency counts from each operation's intended
-        send time. The systems in one table ran in turn. Compare values only within one table. A value is the median of all runs, slices
+        send time. The systems in one table ran in turn. Compare values only within one table, because the host's speed varies and the sections warm up differently.
+        A value is the median of all runs, slices
         or faults, followed by their range. A ratio divides two medians of all runs together, so it can lie outside the runs' own factors. Beside it stand each run's factor, which is below 1 if that run had the
         opposite result, and how many pairs of consecutive runs, slices or faults Hotpair won.
         A ratio is "not significant" unless those pairs pass a sign test at 5%. The sentences above use the setup of Aeron Cluster that is best in a section's first measurement.

@@ -250,6 +250,7 @@ record SectionLayout(String title, String method, List<Row> rows) {
         """
         The load is puts to the sample key-value service. The first three columns have a remote client. The third column adds a
         [key](operate/security.md) to multicast. In the last column, the load comes from [inside the primary's process](develop/embed.md#submit-operations-in-process).
+        A few runs show the size of the latency, but cannot rank the columns by it.
         """,
         List.of(
             P50,

@@ -122,6 +122,17 @@ class ResultsPageTest {
   }
 
   @Test
+  void shouldTellTheReadmeOfTheMedianColdP99OnlyIfItIsALoss() {
+    SectionResult lost = pairs("", "p99 µs", 10, 40, 50, 40, 90, 40);
+    assertContains(
+        ReadmeResults.update(README, Map.of(Section.COLD, lost)),
+        "loses.** Compared with Aeron Cluster, its typical cold p99 is 50 against 40 µs.\n");
+
+    SectionResult won = pairs("", "p99 µs", 10, 60, 50, 60, 90, 60);
+    assertFalse(ReadmeResults.update(README, Map.of(Section.COLD, won)).contains("cold p99"));
+  }
+
+  @Test
   void shouldTellTheReadmeOfTheWorstRunsP99() {
     Map<Section, SectionResult> results =
         Map.of(
@@ -137,7 +148,10 @@ class ResultsPageTest {
   private static SectionResult pairs(String label, String figure, double... values) {
     List<RunResult> runs = new ArrayList<>();
     for (int i = 0; i < values.length; i++) {
-      Map<String, Double> figures = Map.of("p50 µs", 1.0, figure, values[i]);
+      // A section's first measurement selects the peer's setup.
+      Map<String, Double> figures =
+          new LinkedHashMap<>(Map.of("p50 µs", 1.0, "launch to first answer ms", 1.0));
+      figures.put(figure, values[i]);
       String system = i % 2 == 0 ? Tables.HOTPAIR : PEER;
       runs.add(new RunResult(system, label, i / 2, figures, List.of(), List.of()));
     }
