@@ -143,8 +143,9 @@ public final class EventLog implements AutoCloseable {
       isLast = isClosing;
       try {
         notices.tell(System.nanoTime());
-      } catch (OutOfMemoryError e) {
-        // The heap may recover, and the process would then run without notices.
+      } catch (OutOfMemoryError | BootstrapMethodError e) {
+        // The heap may recover, and the process would then run without notices. The JDK can wrap
+        // the error while it links a lambda.
       }
       Thread.interrupted(); // a flag that a listener left set would make this loop spin
       if (!isLast) {
@@ -160,7 +161,7 @@ public final class EventLog implements AutoCloseable {
       int count = 0;
       try {
         count = drain();
-      } catch (OutOfMemoryError e) {
+      } catch (OutOfMemoryError | BootstrapMethodError e) {
         dropped.incrementAndGet(); // at least one; the heap may recover
         isLast &= queue.isEmpty();
       }

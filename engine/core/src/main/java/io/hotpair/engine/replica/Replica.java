@@ -10,6 +10,7 @@ import io.hotpair.engine.internal.duty.StallMonitor.Job;
 import io.hotpair.engine.internal.host.FailureHandlerThread;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.host.NetworkWarnings;
+import io.hotpair.engine.internal.host.OutOfMemory;
 import io.hotpair.engine.internal.launch.ReplicaResources;
 import io.hotpair.engine.internal.launch.ReplicaSettings;
 import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
@@ -294,7 +295,7 @@ public final class Replica implements AutoCloseable {
     Throwable reported = error;
     try {
       // With a full heap, each allocation would first wait for full collections.
-      if (!(error instanceof OutOfMemoryError)) {
+      if (!(OutOfMemory.unwrap(error) instanceof OutOfMemoryError)) {
         reported =
             new StorageRepair(
                     StoragePlan.of(context.plan),

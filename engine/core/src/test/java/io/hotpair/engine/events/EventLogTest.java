@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.testing.Await;
+import io.hotpair.testing.FullHeap;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -56,13 +57,14 @@ class EventLogTest {
     assertTrue(events.contains("not printable") && events.contains("the disk is full"), events);
   }
 
-  @Test
-  void shouldKeepWritingAfterItRanOutOfMemory() throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldKeepWritingAfterItRanOutOfMemory(boolean isWrapped) throws IOException {
     Object tooLarge =
         new Object() {
           @Override
           public String toString() {
-            throw new OutOfMemoryError("Java heap space");
+            throw isWrapped ? FullHeap.whileLinking() : new OutOfMemoryError("Java heap space");
           }
         };
     Path file = directory.resolve("events.jsonl");

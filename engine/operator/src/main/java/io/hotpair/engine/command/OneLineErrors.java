@@ -108,7 +108,7 @@ public final class OneLineErrors {
       print(command, "interrupted; all child processes were stopped");
       return INTERRUPTED_EXIT;
     }
-    if (hasUserMessage(error) || outOfMemoryIn(error) != null) {
+    if (hasUserMessage(error) || OutOfMemory.in(error) != null) {
       print(command, describe(error) + traceOf(error));
     } else if (!traceOf(error).isEmpty()) {
       print(command, "the service has thrown " + describe(error) + traceOf(error));
@@ -124,7 +124,7 @@ public final class OneLineErrors {
    * remedy.
    */
   public static int onError(Error error, CommandLine command) {
-    if (error instanceof OutOfMemoryError) {
+    if (OutOfMemory.in(error) != null) {
       print(command, describe(error));
       return CommandLine.ExitCode.SOFTWARE;
     }
@@ -135,17 +135,6 @@ public final class OneLineErrors {
       return CommandLine.ExitCode.SOFTWARE;
     }
     throw error;
-  }
-
-  /**
-   * Returns the error or its direct cause if either is an {@link OutOfMemoryError}, and null
-   * otherwise.
-   */
-  private static OutOfMemoryError outOfMemoryIn(Throwable error) {
-    if (error instanceof OutOfMemoryError itself) {
-      return itself;
-    }
-    return error.getCause() instanceof OutOfMemoryError cause ? cause : null;
   }
 
   private static boolean hasUserMessage(Throwable error) {
@@ -166,7 +155,7 @@ public final class OneLineErrors {
    * users.
    */
   public static String describe(Throwable error) {
-    OutOfMemoryError memory = outOfMemoryIn(error);
+    OutOfMemoryError memory = OutOfMemory.in(error);
     if (memory == null) {
       return hasUserMessage(error)
           ? line(error)

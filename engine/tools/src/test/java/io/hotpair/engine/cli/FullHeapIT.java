@@ -22,6 +22,7 @@ import io.hotpair.engine.watchdog.WatchdogContext;
 import io.hotpair.journal.disk.SystemError;
 import io.hotpair.testing.Await;
 import io.hotpair.testing.EmptySnapshots;
+import io.hotpair.testing.FullHeap;
 import io.hotpair.testing.Processes;
 import io.hotpair.testing.Program;
 import java.io.IOException;
@@ -53,6 +54,7 @@ class FullHeapIT {
   private static final byte NOTHING = 0;
   private static final byte NEARLY_ALL = 90;
   private static final byte RELEASE = -1;
+  private static final byte FAIL_TO_LINK = -2;
   private static final byte ALL = 100;
 
   @TempDir private Path directory;
@@ -74,6 +76,9 @@ class FullHeapIT {
       if (percent == ALL) {
         fill();
         return 0; // the loop below would refill the heap that the failure handler has freed
+      }
+      if (percent == FAIL_TO_LINK) {
+        throw FullHeap.whileLinking(); // a real leak causes this too rarely for a test
       }
       if (percent == RELEASE) {
         KEPT.set(null);
@@ -240,8 +245,8 @@ class FullHeapIT {
         () -> processes.output("node").contains(text));
   }
 
-  private int exitCodeAfterLeak(Process node) {
-    var unused = client.submit(new byte[] {ALL}, TIMEOUT);
+  private int exitCodeAfter(byte operation, Process node) {
+    var unused = client.submit(new byte[] {operation}, TIMEOUT);
     Await.PROCESSES.until(() -> "the exit: " + processes.output("node"), () -> !node.isAlive());
     return node.exitValue();
   }
@@ -253,7 +258,7 @@ class FullHeapIT {
     assertFalse(processes.output("node").contains("HEAP_LOW"));
     client.submit(new byte[] {NEARLY_ALL}, TIMEOUT).join();
     awaitOutput("node-0: HEAP_LOW");
-    assertEquals(1, exitCodeAfterLeak(node), processes.output("node"));
+    assertEquals(1, exitCodeAfter(ALL, node), processes.output("node"));
     assertTrue(
         processes
             .output("node")
@@ -308,9 +313,18 @@ class FullHeapIT {
   }
 
   @Test
-  void shouldLeaveTheExitToAnEmbeddingApplication() throws IOException {
+  void shouldAdviseMoreHeapAndNoSkipIfTheJdkWrapsTheError() throws IOException {
+    Process node = start("dedicated", "Serial", Hotpair.class, "node");
+    assertEquals(1, exitCodeAfter(FAIL_TO_LINK, node), processes.output("node"));
+    assertContains(processes.output("node"), "out of heap", "raise -Xmx");
+    assertFalse(processes.output("node").contains("hotpair skip"), processes.output("node"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(bytes = {ALL, FAIL_TO_LINK})
+  void shouldLeaveTheExitToAnEmbeddingApplication(byte operation) throws IOException {
     Process node = start("dedicated", "Serial", Application.class);
-    assertEquals(0, exitCodeAfterLeak(node), processes.output("node"));
+    assertEquals(0, exitCodeAfter(operation, node), processes.output("node"));
     assertContains(processes.output("node"), "running: false, failure: java.lang.OutOfMemoryError");
   }
 }

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.duty;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.internal.host.OutOfMemory;
 import io.hotpair.engine.internal.text.StackTraces;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.state.CorruptSnapshotException;
@@ -28,7 +29,7 @@ public final class ApplyAgent implements Agent {
     } catch (Throwable e) {
       // Do not suggest skipping the operation if the cause is a lack of memory or a disk fault.
       boolean isOfHost =
-          e instanceof OutOfMemoryError
+          OutOfMemory.unwrap(e) instanceof OutOfMemoryError
               || e instanceof InternalError
               || e instanceof CorruptSnapshotException;
       if (node.replicated().failedAt() > 0 && !isOfHost) {

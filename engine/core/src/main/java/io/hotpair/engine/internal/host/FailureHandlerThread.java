@@ -20,11 +20,12 @@ public final class FailureHandlerThread implements Consumer<Throwable> {
     this.handler = handler;
     this.faults = faults;
     thread.setDaemon(false);
+    var _ = OutOfMemory.HEAP; // initializes the class while there is room
   }
 
   @Override
   public void accept(Throwable cause) {
-    failure = cause;
+    failure = OutOfMemory.unwrap(cause);
     try {
       thread.start();
     } catch (OutOfMemoryError e) {

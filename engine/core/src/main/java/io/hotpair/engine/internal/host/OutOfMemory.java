@@ -12,12 +12,36 @@ public enum OutOfMemory {
   THREADS("cannot start a thread", "raise the limit on tasks (ulimit -u, TasksMax) or on memory"),
   OTHER("out of memory", "check the limits on memory and on mappings (vm.max_map_count)");
 
+  /** A chain of causes can be circular. */
+  private static final int MAX_CAUSES = 16;
+
   private final String state;
   private final String remedy;
 
   OutOfMemory(String state, String remedy) {
     this.state = state;
     this.remedy = remedy;
+  }
+
+  /** Returns the lack of memory that is the error or one of its causes, or null. */
+  public static OutOfMemoryError in(Throwable error) {
+    Throwable each = error;
+    for (int i = 0; i < MAX_CAUSES && each != null; i++) {
+      if (each instanceof OutOfMemoryError lack) {
+        return lack;
+      }
+      each = each.getCause();
+    }
+    return null;
+  }
+
+  /**
+   * Removes the errors in which the JDK wraps a lack of memory while it links a lambda. An
+   * exception stays as it is, because it says what has failed. Allocates nothing.
+   */
+  public static Throwable unwrap(Throwable error) {
+    OutOfMemoryError lack = error instanceof Error ? in(error) : null;
+    return lack == null ? error : lack;
   }
 
   public static OutOfMemory of(OutOfMemoryError error) {

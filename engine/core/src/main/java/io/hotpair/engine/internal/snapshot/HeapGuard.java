@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.internal.host.OutOfMemory;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import java.lang.ref.SoftReference;
 
@@ -131,8 +132,7 @@ public final class HeapGuard {
 
   /** Records why the second instance failed. A service may wrap the error. */
   void onFailure(Throwable cause) {
-    wasExhausted |=
-        cause instanceof OutOfMemoryError || cause.getCause() instanceof OutOfMemoryError;
+    wasExhausted |= OutOfMemory.in(cause) != null;
   }
 
   /** Returns whether the latest second instance ran out of memory. */

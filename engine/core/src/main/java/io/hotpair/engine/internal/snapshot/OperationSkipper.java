@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.internal.host.OutOfMemory;
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.SnapshotException;
@@ -85,9 +86,12 @@ public record OperationSkipper(
   private Throwable failureAt(long sequence, ShadowState shadow) {
     try {
       shadow.replay(journal, sequence);
-    } catch (SnapshotException | JournalException | OutOfMemoryError | InternalError e) {
+    } catch (SnapshotException | JournalException | InternalError e) {
       throw e; // the host has failed, not the operation
     } catch (RuntimeException | Error e) {
+      if (OutOfMemory.unwrap(e) instanceof OutOfMemoryError lack) {
+        throw lack;
+      }
       if (shadow.state().failedAt() != sequence) {
         throw new SnapshotException(
             "only operations, timers and session events can be skipped, but record "

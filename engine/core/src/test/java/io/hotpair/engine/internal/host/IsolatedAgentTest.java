@@ -5,25 +5,34 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.hotpair.engine.events.EventLog;
 import java.nio.file.Path;
 import org.agrona.concurrent.Agent;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class IsolatedAgentTest {
   /** Describing this error fails, as it does while the heap is full. */
   private static final class Indescribable extends OutOfMemoryError {
+    private final Error full;
+
+    Indescribable(Error full) {
+      this.full = full;
+    }
+
     @Override
     public String getMessage() {
-      throw new OutOfMemoryError("Java heap space");
+      throw full;
     }
   }
 
-  @Test
-  void shouldContinueIfEvenTheReportRunsOutOfMemory(@TempDir Path directory) throws Exception {
+  @ParameterizedTest
+  @MethodSource("io.hotpair.testing.FullHeap#errors")
+  void shouldContinueIfEvenTheReportRunsOutOfMemory(Error full, @TempDir Path directory)
+      throws Exception {
     Agent task =
         new Agent() {
           @Override
           public int doWork() {
-            throw new Indescribable();
+            throw new Indescribable(full);
           }
 
           @Override

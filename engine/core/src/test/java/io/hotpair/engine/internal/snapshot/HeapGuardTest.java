@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.state.SnapshotException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class HeapGuardTest {
   private static final long MIB = 1 << 20;
@@ -57,11 +59,12 @@ class HeapGuardTest {
     assertFalse(guard.hasRoomForThird());
   }
 
-  @Test
-  void shouldNotMistakeTheApplicationsHeapForStateUntilAnAttemptHasFailed() {
+  @ParameterizedTest
+  @MethodSource("io.hotpair.testing.FullHeap#errors")
+  void shouldNotMistakeTheApplicationsHeapForStateUntilAnAttemptHasFailed(Error full) {
     retained = 90 * MIB;
     assertDoesNotThrow(() -> guard.requireRoom(100_000));
-    guard.onFailure(new OutOfMemoryError());
+    guard.onFailure(full);
     guard.onDropped();
     assertThrows(SnapshotException.class, () -> guard.requireRoom(100_000));
     retained = 40 * MIB;

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.snapshot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.Baseline;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests how each rules version stores a skip (R4, S7). */
 class StoredSkipTest {
@@ -28,6 +30,7 @@ class StoredSkipTest {
 
   @TempDir private Path directory;
   private int liveInstances;
+  private Error hostFault;
 
   private final class Fragile implements EmptySnapshots {
     private Outputs outputs;
@@ -42,6 +45,9 @@ class StoredSkipTest {
     @Override
     public int onOperation(Operation operation, MutableDirectBuffer answer) {
       if (operation.sequence() == POISON) {
+        if (hostFault != null) {
+          throw hostFault;
+        }
         throw new IllegalStateException("poison");
       }
       isUsed = true;
@@ -100,6 +106,16 @@ class StoredSkipTest {
       assertEquals("onSkipped", skip(node));
       assertEquals(2, node.journal().skips().rows().size());
       assertEquals(List.of(), node.snapshots());
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.hotpair.testing.FullHeap#errors")
+  void shouldNotSkipAnOperationThatOnlyLacksMemory(Error full) {
+    hostFault = full;
+    try (var node = new PublishingNode(directory, RulesFeature.SKIPS_ARE_REPORTED.since())) {
+      assertThrows(VirtualMachineError.class, () -> skip(node));
+      assertEquals(List.of(), node.journal().skips().rows());
     }
   }
 

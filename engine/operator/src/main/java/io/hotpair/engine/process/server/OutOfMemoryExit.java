@@ -1,5 +1,6 @@
 package io.hotpair.engine.process.server;
 
+import io.hotpair.engine.internal.host.OutOfMemory;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -40,6 +41,7 @@ public final class OutOfMemoryExit implements AutoCloseable {
     } catch (ClassNotFoundException e) {
       // This JVM halts by other means.
     }
+    var _ = OutOfMemory.HEAP; // isCauseOf() needs the class, and its initializer allocates
     printer.setDaemon(true);
     printer.start();
   }
@@ -48,7 +50,7 @@ public final class OutOfMemoryExit implements AutoCloseable {
    * Returns whether a lack of memory is the error or its cause. The JDK wraps it while it links.
    */
   public static boolean isCauseOf(Throwable error) {
-    return error instanceof OutOfMemoryError || error.getCause() instanceof OutOfMemoryError;
+    return OutOfMemory.in(error) != null;
   }
 
   /** Prints the cause, and ends the process. Does nothing after {@link #close}. */
