@@ -143,7 +143,7 @@ public final class EventLog implements AutoCloseable {
       isLast = isClosing;
       try {
         notices.tell(System.nanoTime());
-      } catch (OutOfMemoryError | BootstrapMethodError e) {
+      } catch (OutOfMemoryError | BootstrapMethodError | InternalError e) {
         // The heap may recover, and the process would then run without notices. The JDK can wrap
         // the error while it links a lambda.
       }
@@ -161,7 +161,7 @@ public final class EventLog implements AutoCloseable {
       int count = 0;
       try {
         count = drain();
-      } catch (OutOfMemoryError | BootstrapMethodError e) {
+      } catch (OutOfMemoryError | BootstrapMethodError | InternalError e) {
         dropped.incrementAndGet(); // at least one; the heap may recover
         isLast &= queue.isEmpty();
       }

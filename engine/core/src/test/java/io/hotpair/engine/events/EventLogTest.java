@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.testing.Await;
-import io.hotpair.testing.FullHeap;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -26,6 +25,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EventLogTest {
@@ -58,13 +58,13 @@ class EventLogTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void shouldKeepWritingAfterItRanOutOfMemory(boolean isWrapped) throws IOException {
+  @MethodSource("io.hotpair.testing.FullHeap#errors")
+  void shouldKeepWritingAfterItRanOutOfMemory(Error full) throws IOException {
     Object tooLarge =
         new Object() {
           @Override
           public String toString() {
-            throw isWrapped ? FullHeap.whileLinking() : new OutOfMemoryError("Java heap space");
+            throw full;
           }
         };
     Path file = directory.resolve("events.jsonl");

@@ -29,7 +29,7 @@ public final class ApplyAgent implements Agent {
     } catch (Throwable e) {
       // Do not suggest skipping the operation if the cause is a lack of memory or a disk fault.
       boolean isOfHost =
-          OutOfMemory.unwrap(e) instanceof OutOfMemoryError
+          OutOfMemory.mayExplain(e)
               || e instanceof InternalError
               || e instanceof CorruptSnapshotException;
       if (node.replicated().failedAt() > 0 && !isOfHost) {

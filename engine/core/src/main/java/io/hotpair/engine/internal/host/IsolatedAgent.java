@@ -29,9 +29,9 @@ public record IsolatedAgent(Agent agent, IsolatedFaults faults) implements Agent
   private void report(Throwable error) {
     try {
       faults.onTaskFailed(roleName(), error);
-    } catch (VirtualMachineError | LinkageError e) {
-      // A query can fill the heap for a while, and on both nodes. That must not stop them. While
-      // the JDK links a lambda, it can report the full heap as an InternalError or a LinkageError.
+    } catch (Error e) {
+      // A query can fill the heap for a while, and on both nodes. That must not stop them.
+      OutOfMemory.rethrowOtherError(e);
     }
   }
 }

@@ -36,12 +36,28 @@ public enum OutOfMemory {
   }
 
   /**
-   * Removes the errors in which the JDK wraps a lack of memory while it links a lambda. An
-   * exception stays as it is, because it says what has failed. Allocates nothing.
+   * Replaces an {@link Error} by the lack of memory that has caused it, because the JDK wraps that
+   * while it links a lambda. An exception stays, because it says what has failed. Allocates
+   * nothing.
    */
   public static Throwable unwrap(Throwable error) {
     OutOfMemoryError lack = error instanceof Error ? in(error) : null;
     return lack == null ? error : lack;
+  }
+
+  /**
+   * Returns whether this is an {@link Error} that a lack of memory may have caused. Once a lambda
+   * has failed to link, each later use throws a {@link BootstrapMethodError} without the cause.
+   */
+  public static boolean mayExplain(Throwable error) {
+    return unwrap(error) instanceof OutOfMemoryError || error instanceof BootstrapMethodError;
+  }
+
+  /** Rethrows an {@link Error}, unless a lack of memory may have caused it. */
+  public static void rethrowOtherError(Throwable failure) {
+    if (failure instanceof Error error && !mayExplain(error)) {
+      throw error;
+    }
   }
 
   public static OutOfMemory of(OutOfMemoryError error) {

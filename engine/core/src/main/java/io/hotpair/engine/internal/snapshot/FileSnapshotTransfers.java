@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.internal.host.OutOfMemory;
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.outputs.CopiedOutputs;
@@ -230,7 +231,8 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
         return true;
       } catch (SnapshotException e) {
         events.onSkipped(entry.path(), e.getMessage());
-      } catch (IOException | RuntimeException | OutOfMemoryError e) {
+      } catch (IOException | RuntimeException | Error e) {
+        OutOfMemory.rethrowOtherError(e);
         events.onSkipped(entry.path(), e.toString());
       }
     }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.internal.host.OutOfMemory;
 import io.hotpair.engine.internal.snapshot.SnapshotPolicy.Cleanup;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import java.util.function.IntSupplier;
@@ -119,7 +120,8 @@ public final class SnapshotManager {
         events.onRetentionRecovered();
       }
       return !isHeldBack;
-    } catch (RuntimeException | OutOfMemoryError e) {
+    } catch (RuntimeException | Error e) {
+      OutOfMemory.rethrowOtherError(e);
       policy.onCleanupFailed();
       events.onRetentionFailed(SnapshotException.describe(e));
       return false;
@@ -175,7 +177,8 @@ public final class SnapshotManager {
         snapshotter.aimAt(stored.sequence(), Snapshotter.asLive(stored.header().digest()));
         running = Purpose.PROOF;
       }
-    } catch (RuntimeException | OutOfMemoryError e) {
+    } catch (RuntimeException | Error e) {
+      OutOfMemory.rethrowOtherError(e);
       // The next snapshot has its own proof, and reports a lasting cause.
     }
   }

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.snapshot;
 
 import static io.hotpair.engine.kernel.model.RulesFeature.BUFFERS_ARE_CLEAN;
 
+import io.hotpair.engine.internal.host.OutOfMemory;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import java.util.concurrent.TimeUnit;
@@ -102,7 +103,8 @@ public final class SnapshotProof {
             trialAt, "a bug took the snapshot proof from " + previous + " to " + next);
       }
       events.onProofTransition(previous, state, open.hasSuspects(), why);
-    } catch (OutOfMemoryError e) {
+    } catch (Error e) {
+      OutOfMemory.rethrowOtherError(e);
       // A query can fill the heap for a while. That must neither stop the node nor hide a verdict.
     }
   }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.internal.host.OutOfMemory;
 import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.state.CorruptSnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotException;
@@ -312,7 +313,8 @@ public final class Snapshotter {
             && instance.get().isFailureOfService(cause);
     try {
       forget(); // Free the memory before anything is logged.
-    } catch (OutOfMemoryError e) {
+    } catch (Error e) {
+      OutOfMemory.rethrowOtherError(e);
       // Only measuring the heap has failed. The proof must still get its verdict.
     }
     // A restore that misreads a length looks like a lack of memory (S6).

@@ -46,9 +46,7 @@ public final class OutOfMemoryExit implements AutoCloseable {
     printer.start();
   }
 
-  /**
-   * Returns whether a lack of memory is the error or its cause. The JDK wraps it while it links.
-   */
+  /** Returns whether a lack of memory is the error or one of its causes. */
   public static boolean isCauseOf(Throwable error) {
     return OutOfMemory.in(error) != null;
   }

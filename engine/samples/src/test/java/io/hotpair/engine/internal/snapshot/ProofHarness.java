@@ -72,7 +72,7 @@ abstract class ProofHarness implements SnapshotEvents, JournalSource {
   long usedBytes;
   DoubleSupplier directShare = () -> 0;
   LongSupplier retainedBytes = () -> 0;
-  boolean isLogFailing;
+  Error logFailure;
   boolean leavesBytesUnwritten;
   ShadowState live;
   boolean hasLiveDigests = true;
@@ -193,8 +193,8 @@ abstract class ProofHarness implements SnapshotEvents, JournalSource {
   @Override
   public void onProofTransition(
       SnapshotProof.State from, SnapshotProof.State to, boolean hasFailed, String reason) {
-    if (isLogFailing) {
-      throw new OutOfMemoryError();
+    if (logFailure != null) {
+      throw logFailure;
     }
     transitions.add(to + (hasFailed ? " after a failure" : ""));
   }

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.snapshot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import java.io.IOException;
@@ -12,10 +13,25 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the snapshot proof on a node that is short of memory (S6). */
 class ProofMemoryTest extends ProofHarness {
+  private Error pruningFailure;
+
+  @Override
+  public void onPruned(long firstSequence) {
+    if (pruningFailure != null) {
+      throw pruningFailure;
+    }
+  }
+
+  @Override
+  public void onRetentionFailed(String why) {
+    events.add("cleanup failed");
+  }
+
   @Test
   void shouldProveOncePerLaunchAndServiceVersion() {
     launch(Mistake.NONE);
@@ -155,30 +171,48 @@ class ProofMemoryTest extends ProofHarness {
     assertEquals(2, discarded, "an instance that was kept would be discarded again");
   }
 
-  @Test
-  void shouldKeepTheVerdictIfLoggingRunsOutOfHeap() {
+  @ParameterizedTest
+  @MethodSource("io.hotpair.testing.FullHeap#errors")
+  void shouldKeepTheVerdictIfLoggingRunsOutOfHeap(Error full) {
     node.maker.rules(ReplicatedState.RULES, 1);
     storeUnproven(Mistake.EMPTY_SNAPSHOT);
     launch(Mistake.EMPTY_SNAPSHOT);
-    isLogFailing = true;
+    logFailure = full;
     work();
     assertEquals(List.of("proof failed"), events);
     assertEquals(1, node.firstSequence());
   }
 
-  @Test
-  void shouldKeepTheVerdictIfDiscardingRunsOutOfHeap() {
+  @ParameterizedTest
+  @MethodSource("io.hotpair.testing.FullHeap#errors")
+  void shouldKeepTheVerdictIfDiscardingRunsOutOfHeap(Error full) {
     launch(Mistake.EMPTY_SNAPSHOT);
     LongSupplier failingOnce =
         () -> {
           retainedBytes = () -> 0;
-          throw new OutOfMemoryError();
+          throw full;
         };
     onRead = () -> retainedBytes = failingOnce;
     appendAndWork();
     appendAndWork();
     assertEquals(List.of("proof failed"), events);
     assertEquals(1, node.firstSequence());
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.hotpair.testing.FullHeap#errors")
+  void shouldKeepRunningIfPruningRunsOutOfHeap(Error full) {
+    launch(Mistake.NONE);
+    pruningFailure = full;
+    appendAndWork();
+    assertEquals(List.of("proven", "taken", "cleanup failed"), events);
+  }
+
+  @Test
+  void shouldStopIfPruningMeetsALostVolume() {
+    launch(Mistake.NONE);
+    pruningFailure = new InternalError("a fault occurred in an unsafe memory access operation");
+    assertThrows(InternalError.class, this::appendAndWork);
   }
 
   @Test
