@@ -20,7 +20,6 @@ public final class FailureHandlerThread implements Consumer<Throwable> {
     this.handler = handler;
     this.faults = faults;
     thread.setDaemon(false);
-    var _ = OutOfMemory.HEAP; // initializes the class while there is room
   }
 
   @Override

@@ -20,6 +20,7 @@ public final class IsolatedFaults {
 
   public IsolatedFaults(EventLog log) {
     this.log = log;
+    var _ = OutOfMemory.HEAP; // initializes the class while there is room
   }
 
   /**
@@ -28,6 +29,15 @@ public final class IsolatedFaults {
    * @param impact one sentence that describes the effect of the failure
    */
   public void onCallbackFailed(String callback, String impact, Throwable error) {
+    try {
+      reportCallback(callback, impact, error);
+    } catch (Error e) {
+      // A query can fill the heap for a while, and on both nodes. Its report must not stop them.
+      OutOfMemory.rethrowOtherError(e);
+    }
+  }
+
+  private void reportCallback(String callback, String impact, Throwable error) {
     String text =
         callback
             + " threw "

@@ -50,7 +50,8 @@ public enum OutOfMemory {
    * has failed to link, each later use throws a {@link BootstrapMethodError} without the cause.
    */
   public static boolean mayExplain(Throwable error) {
-    return unwrap(error) instanceof OutOfMemoryError || error instanceof BootstrapMethodError;
+    return unwrap(error) instanceof OutOfMemoryError
+        || (error instanceof BootstrapMethodError && error.getCause() == null);
   }
 
   /** Rethrows an {@link Error}, unless a lack of memory may have caused it. */

@@ -27,7 +27,7 @@ final class StorageHealth {
         "retention",
         "Old snapshots or journal segments could not be deleted or archived",
         "The node keeps serving and retries, but its disk fills up. Check hotpair.dir and"
-            + " hotpair.retention.archive.dir."),
+            + " hotpair.retention.archive.dir. After a BootstrapMethodError, restart this node."),
     OUTPUT_RETENTION(
         NoticeCode.RETENTION_FAILED,
         "retention.outputs",

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.host;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.events.EventLog;
@@ -22,6 +23,11 @@ class IsolatedAgentTest {
     public String getMessage() {
       throw full;
     }
+
+    @Override
+    public StackTraceElement[] getStackTrace() {
+      throw full;
+    }
   }
 
   @ParameterizedTest
@@ -42,6 +48,16 @@ class IsolatedAgentTest {
         };
     try (EventLog log = EventLog.open(directory.resolve("events.jsonl"), "node-0")) {
       assertEquals(0, new IsolatedAgent(task, new IsolatedFaults(log)).doWork());
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.hotpair.testing.FullHeap#errors")
+  void shouldContinueIfTheReportOfACallbackRunsOutOfMemory(Error full, @TempDir Path directory)
+      throws Exception {
+    try (EventLog log = EventLog.open(directory.resolve("events.jsonl"), "node-0")) {
+      IsolatedFaults faults = new IsolatedFaults(log);
+      assertDoesNotThrow(() -> faults.onCallbackFailed("onQuery", "", new Indescribable(full)));
     }
   }
 }

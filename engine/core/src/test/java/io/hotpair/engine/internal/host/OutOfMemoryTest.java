@@ -18,6 +18,7 @@ class OutOfMemoryTest {
   @Test
   void shouldSuspectMemoryIfALambdaHasFailedToLinkBefore() {
     assertTrue(OutOfMemory.mayExplain(new BootstrapMethodError()));
+    assertFalse(OutOfMemory.mayExplain(new BootstrapMethodError(new ClassCastException())));
     assertFalse(OutOfMemory.mayExplain(new NoClassDefFoundError()));
   }
 
