@@ -28,6 +28,12 @@ public final class NetworkLab implements AutoCloseable {
   private static final String UPPER = "lan0";
   private static final long STOP_TIMEOUT_MS = 2_000;
 
+  /**
+   * Frames wait in their host's device while the switch's thread waits for a core. With the default
+   * of 1,000, a good link loses frames on a busy machine.
+   */
+  private static final String TAP_QUEUE_FRAMES = "16384";
+
   private final List<String> hosts;
   private final List<String> namespaces = new ArrayList<>();
   private final List<String> cables = new ArrayList<>();
@@ -162,7 +168,7 @@ public final class NetworkLab implements AutoCloseable {
     taps.add(tap);
     ip("link", "set", tap.name(), "netns", namespaces.get(host));
     String address = String.format(Locale.ROOT, "02:00:00:00:00:%02x", host);
-    ipIn(host, "link", "set", tap.name(), "address", address);
+    ipIn(host, "link", "set", tap.name(), "address", address, "txqueuelen", TAP_QUEUE_FRAMES);
     return tap.name();
   }
 

@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.harness.network;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -72,6 +73,14 @@ class NetworkLabTest {
   @Test
   void shouldCarryEverythingOverGoodLinks() throws IOException {
     assertEquals(FRAMES, sent(FRAMES));
+  }
+
+  @Test
+  void shouldQueueABurstThatOutrunsTheSwitch() throws IOException {
+    send(sender, "other", 10_000);
+    // A socket's own buffer could overflow too, so ask the sender's device what it has dropped.
+    assertDoesNotThrow(
+        () -> lab.runOn("one", "sh", "-c", "grep -x 0 /sys/class/net/hp*/statistics/tx_dropped"));
   }
 
   @Test
