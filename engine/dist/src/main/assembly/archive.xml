@@ -79,6 +79,7 @@
       <directory>../..</directory>
       <outputDirectory/>
       <includes>
+        <include>CHANGELOG.md</include>
         <include>benchmarks/README.md</include>
         <include>engine/README.md</include>
         <include>engine/samples/README.md</include>
