@@ -5,5 +5,3 @@ tools=${XDG_CACHE_HOME:-$HOME/.cache}/hotpair-ci
 
 # The oldest build of Java 25 on conda-forge.
 other_jdk=25.0.1
-# The last release runs on its own Java, as it does in a user's upgrade.
-last_release_jdk=17.0.10

@@ -5,8 +5,7 @@
   Every frame begins with the message header. A frame is rejected and counted if it belongs to another
   schema, or if its length is wrong for its version.
   A new version may append fields (sinceVersion) and add messages, so that builds of adjacent versions
-  understand each other. A message that is unchanged since version 6 is sent as version 6, which builds
-  of version 5 accept. Appending a field to such a message would cut them off: add a message instead.
+  understand each other. The stored VIEW file is a View message, so its sinceVersion attributes stay.
   Message ids are multiples of 257, so that one corrupt byte never turns one message into another.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
@@ -56,11 +55,11 @@
       <validValue name="NO_ANSWER" description="The operation was applied, but its response is not available. The payload is the reason in UTF-8.">7</validValue>
       <validValue name="TAKES_NOTHING" description="The primary has paused intake. Sent for an open or a requested session. The payload is the reason in UTF-8. With sequence 1, the requested session only waits behind a backlog.">8</validValue>
       <validValue name="OUTPUT" description="An output for a subscriber. The payload is a record of the output log, and sessionId is the subscriber's id.">9</validValue>
-      <validValue name="OUTPUTS_UP_TO" description="Sent to a subscriber. clientSequence is the number of the stream's last output. From version 7, sequence is the rules version.">10</validValue>
-      <validValue name="OUTPUTS_GONE" description="Sent to a subscriber. clientSequence is the number of the oldest output that this node retains. From version 8, sequence is the epoch of the output before it.">11</validValue>
-      <validValue name="OUTPUTS_REFUSED" description="The subscription is refused. The payload is the reason in UTF-8. From version 8, clientSequence is the first output that is known to differ, or 0.">12</validValue>
+      <validValue name="OUTPUTS_UP_TO" description="Sent to a subscriber. clientSequence is the number of the stream's last output. sequence is the rules version.">10</validValue>
+      <validValue name="OUTPUTS_GONE" description="Sent to a subscriber. clientSequence is the number of the oldest output that this node retains. sequence is the epoch of the output before it.">11</validValue>
+      <validValue name="OUTPUTS_REFUSED" description="The subscription is refused. The payload is the reason in UTF-8. clientSequence is the first output that is known to differ, or 0.">12</validValue>
       <validValue name="QUERY_ANSWERED" description="The response to a query. clientSequence is the query's number, and sequence identifies the state that was read.">13</validValue>
-      <validValue name="QUERY_REFUSED" description="The query is refused. The payload is the reason in UTF-8. With clientSequence 0, which earlier builds ignore, a node of a cluster with sites announces its timeline instead: the payload is a timelineIds, and sequence is the last record before that timeline.">14</validValue>
+      <validValue name="QUERY_REFUSED" description="The query is refused. The payload is the reason in UTF-8. With clientSequence 0, a node of a cluster with sites announces its timeline instead: the payload is a timelineIds, and sequence is the last record before that timeline.">14</validValue>
       <validValue name="SESSION_NAME" sinceVersion="5" description="The response to SessionName, or to a fenced session. The payload is a NameReply (record.xml). clientSequence is the name's first generation, or 0 if that is unknown.">15</validValue>
       <validValue name="OUTPUT_PACK" sinceVersion="5" description="Consecutive outputs for a subscriber. The payload is an output pack (docs/internals/formats.md).">16</validValue>
       <validValue name="CHECKSUMS" sinceVersion="7" description="The response to an Offer with the number -1. The payload is the CRC-32 (uint32) of each of the name's latest operations, from clientSequence on.">17</validValue>
@@ -169,7 +168,7 @@
     <field name="skipCount" id="20" type="int32" sinceVersion="6" description="The number of rows in the primary's skip table. If negative, the following fields are unused."/>
     <field name="skipIndex" id="21" type="int32" sinceVersion="6" description="The request's skipIndex."/>
     <field name="skipEpoch" id="22" type="int64" sinceVersion="6" description="The epoch in that row, or 0 if there is no such row."/>
-    <field name="skipSequence" id="23" type="int64" sinceVersion="6" description="The sequence number in that row. From rules version 10, a negative value skips a later call of the record: bits 48 to 62 number the call, and bits 0 to 47 are the sequence number."/>
+    <field name="skipSequence" id="23" type="int64" sinceVersion="6" description="The sequence number in that row. A negative value skips a later call of the record: bits 48 to 62 number the call, and bits 0 to 47 are the sequence number."/>
     <field name="applied" id="24" type="int64" sinceVersion="6" description="The last record that the primary has applied."/>
     <field name="baselineSequence" id="25" type="int64" sinceVersion="6" description="The record up to which skips may exist only in snapshots, or 0."/>
     <field name="baselineDigest" id="26" type="int64" sinceVersion="6" description="The digest after that record."/>
@@ -184,7 +183,7 @@
     <field name="toSequence" id="6" type="int64" description="The last record that the replica has room for."/>
   </sbe:message>
 
-  <sbe:message name="CatchUp" id="2056" description="Primary to replica: one record from the primary's journal. A replica of version 7 also accepts a batch of operations.">
+  <sbe:message name="CatchUp" id="2056" description="Primary to replica: one record or a batch of operations from the primary's journal.">
     <field name="nodeId" id="1" type="int32"/>
     <field name="targetId" id="2" type="int32"/>
     <field name="targetIncarnation" id="3" type="int64"/>
@@ -332,7 +331,7 @@
 
   <sbe:message name="Offer" id="5397" description="Client to all nodes: submits an operation.">
     <field name="sessionId" id="1" type="int64"/>
-    <field name="clientSequence" id="2" type="int64" description="The operation's number within the session, starting at 1. 0 is a probe, whose payload may be the number (int64) of the client's last answer. From rules version 8, -1 asks for CHECKSUMS."/>
+    <field name="clientSequence" id="2" type="int64" description="The operation's number within the session, starting at 1. 0 is a probe, whose payload may be the number (int64) of the client's last answer. -1 asks for CHECKSUMS."/>
     <data name="operation" id="3" type="bytes"/>
   </sbe:message>
 
@@ -356,7 +355,7 @@
     <field name="nodeId" id="3" type="int32" description="The node that was first to deliver the most recent answer."/>
   </sbe:message>
 
-  <sbe:message name="StreamAnswered" id="8995" sinceVersion="10" description="Client to all nodes, from rules version 11: the sessions at one response address have received the answers up to a record.">
+  <sbe:message name="StreamAnswered" id="8995" sinceVersion="10" description="Client to all nodes: the sessions at one response address have received the answers up to a record.">
     <field name="sessionId" id="1" type="int64" description="Any of those sessions."/>
     <field name="sequence" id="2" type="int64" description="The highest record whose answer has arrived since the last such message."/>
     <field name="nodeId" id="3" type="int32" description="The node that was first to deliver that answer."/>
@@ -388,7 +387,7 @@
     <data name="request" id="2" type="bytes" description="A NameRequest (record.xml)."/>
   </sbe:message>
 
-  <sbe:message name="OfferBatch" id="7453" sinceVersion="6" description="Client to all nodes, from rules version 7: submits consecutive operations. It also shows that the client reads AnswerBatch. A batch has at most 1,344 bytes. From rules version 8, it has version 7 or later and at most 8,192 bytes, and the AnswerBatch may be as long.">
+  <sbe:message name="OfferBatch" id="7453" sinceVersion="6" description="Client to all nodes: submits consecutive operations. A batch fills at most one datagram, or 1,344 bytes if that is more, and never exceeds 8,192 bytes.">
     <field name="sessionId" id="1" type="int64"/>
     <field name="clientSequence" id="2" type="int64" description="The first operation's number within the session."/>
     <data name="entries" id="3" type="bytes" description="For each operation: its length (uint16), and its bytes."/>
@@ -411,12 +410,12 @@
     <data name="entries" id="10" type="bytes" description="For each response: its length (uint16), its record's distance from the first record (uint16), and its bytes."/>
   </sbe:message>
 
-  <sbe:message name="Pause" id="8224" sinceVersion="7" description="Client to all nodes, from rules version 8: stops or resumes the messages to one recipient on a shared stream. A pause lapses after a second.">
+  <sbe:message name="Pause" id="8224" sinceVersion="7" description="Client to all nodes: stops or resumes the messages to one recipient on a shared stream. A pause lapses after a second.">
     <field name="recipientId" id="1" type="int64" description="A session id or a subscriber id."/>
     <field name="isPaused" id="2" type="uint8" description="1 to stop the messages, or 0 to resume them."/>
   </sbe:message>
 
-  <sbe:message name="Confirm" id="8481" sinceVersion="8" description="A link's target to all nodes of its source, once the source has rules version 9: the outputs up to number may be deleted.">
+  <sbe:message name="Confirm" id="8481" sinceVersion="8" description="A link's target to all nodes of its source: the outputs up to number may be deleted.">
     <field name="followerId" id="1" type="int64" description="The link's subscriber id."/>
     <field name="number" id="2" type="int64" description="The link's position at a record that is committed, and fsynced on the sender."/>
     <field name="numberEpoch" id="3" type="int64" description="The epoch of that output, or 0 if it is unknown."/>
@@ -424,7 +423,7 @@
     <field name="targetSequence" id="5" type="int64" description="The sequence number of that record."/>
   </sbe:message>
 
-  <sbe:message name="PositionQuery" id="8738" sinceVersion="8" description="Client to all nodes, from rules version 9: an unsequenced Query that also asks for the state's position in a stream.">
+  <sbe:message name="PositionQuery" id="8738" sinceVersion="8" description="Client to all nodes: an unsequenced Query that also asks for the state's position in a stream.">
     <field name="sessionId" id="1" type="int64"/>
     <field name="number" id="2" type="int64" description="The query's number within the session, starting at 1."/>
     <field name="atLeast" id="3" type="int64" description="The sequence number that the state must have reached."/>
@@ -446,7 +445,7 @@
     <field name="isWanted" id="3" type="uint8" description="1 if the client is silent, or 0 if its messages arrive directly."/>
   </sbe:message>
 
-  <sbe:message name="Forced" id="10794" sinceVersion="9" description="Node to all nodes, on the catch-up stream, from rules version 10: the process has forced durability, and commits only what the primary has acked.">
+  <sbe:message name="Forced" id="10794" sinceVersion="9" description="Node to all nodes, on the catch-up stream: the process has forced durability, and commits only what the primary has acked.">
     <field name="nodeId" id="1" type="int32"/>
     <field name="incarnation" id="2" type="int64"/>
   </sbe:message>

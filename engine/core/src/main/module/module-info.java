@@ -2,8 +2,8 @@
  * The library that applications embed. Part of its API is in the kernel's jar, and Maven puts that
  * jar on an application's module path only if a descriptor requires it.
  *
- * <p>This module is open and exports every package, as the automatic module of earlier releases
- * did.
+ * <p>This module is open and exports every package, because Hotpair's automatic modules use its
+ * internal packages.
  */
 open module io.hotpair.core {
   requires transitive io.hotpair.kernel;

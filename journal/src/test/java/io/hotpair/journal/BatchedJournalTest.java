@@ -5,12 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.journal.directory.JournalReader;
-import io.hotpair.journal.directory.NodeIdentity;
 import io.hotpair.journal.record.BatchTest;
 import io.hotpair.journal.record.BatchWriter;
 import io.hotpair.journal.record.PackWriter;
 import io.hotpair.journal.record.RecordFlyweight;
-import io.hotpair.journal.record.RecordLayout;
 import io.hotpair.journal.segment.ForcedMark;
 import io.hotpair.journal.writer.ChronicleJournal;
 import java.io.IOException;
@@ -25,13 +23,6 @@ import org.junit.jupiter.api.Test;
 /** Repeats the tests of packed outputs with batches of operations. */
 @Tag("slow")
 class BatchedJournalTest extends PackedJournalTest {
-  @Override
-  void open(String name, long segmentRecords) {
-    super.open(name, segmentRecords);
-    journal.allowBatches();
-    journal.maintain();
-  }
-
   private static RecordFlyweight operation(long n) {
     return BatchTest.operation(n < SECOND_EPOCH_FROM ? 1 : 2, n, n, 7, n, "order " + n);
   }
@@ -49,32 +40,29 @@ class BatchedJournalTest extends PackedJournalTest {
     return batch;
   }
 
-  private void assertStores(String format, long bytes) throws IOException {
-    long before = journal.appendedBytes();
-    append(2);
-    assertEquals(bytes, journal.appendedBytes() - before);
-    assertEquals(
-        format + "\ncluster=test\nnode=0\n", Files.readString(directory.resolve("log/NODE")));
+  private static String identity(int format) {
+    return "format=" + format + "\ncluster=test\nnode=0\n";
   }
 
   @Test
-  void shouldStoreBatchesOnlyAfterTheFormatHasChanged() throws IOException {
-    super.open("log", 100);
-    journal.maintain();
-    assertStores("format=1", 2L * RecordLayout.recordLength(7));
-    journal.allowBatches();
-    assertStores("format=1", 2L * RecordLayout.recordLength(7));
-    journal.maintain();
-    assertStores("format=2", 30);
-    super.open("log", 100);
-    assertStores("format=2", 30);
-    assertHolds("log", 8);
+  void shouldMarkAnOlderDirectoryBeforeItGetsBatches() throws IOException {
+    Path file = Files.createDirectory(directory.resolve("log")).resolve("NODE");
+    Files.writeString(file, identity(1));
+
+    open("log", 100);
+
+    assertEquals(identity(2), Files.readString(file));
+    append(0);
+    long before = journal.appendedBytes();
+    append(2);
+    assertEquals(30, journal.appendedBytes() - before);
+    assertHolds("log", 3);
   }
 
   @Test
   void shouldMarkAnOlderArchiveBeforeItGetsBatches() throws IOException {
     Path archive = Files.createDirectory(directory.resolve("archive"));
-    new NodeIdentity("test", 0).claim(archive, false);
+    Files.writeString(archive.resolve("NODE"), identity(1));
     journal =
         ChronicleJournal.open(
             new ChronicleJournal.Context()
@@ -83,7 +71,6 @@ class BatchedJournalTest extends PackedJournalTest {
                 .nodeId(0)
                 .segmentMaxRecords(5)
                 .archiveDirectory(archive));
-    journal.allowBatches();
     journal.maintain();
     append(0);
     append(4);
@@ -93,7 +80,7 @@ class BatchedJournalTest extends PackedJournalTest {
     journal.prune(5);
 
     assertEquals(5, JournalReader.open(archive).lastSequence());
-    assertTrue(NodeIdentity.isMarkedForBatches(archive));
+    assertEquals(identity(2), Files.readString(archive.resolve("NODE")));
   }
 
   @Test

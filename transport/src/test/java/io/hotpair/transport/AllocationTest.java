@@ -83,6 +83,7 @@ class AllocationTest {
     sent &= a.catchUps().offer(0, 1, 2, 3, buffer, 0, LENGTH) == SendResult.SENT;
     sent &= client.ingress().offer(1, 2, buffer, 0, LENGTH) == SendResult.SENT;
     sent &= answers.publish(AnswerStatus.OK, 1, 2, 3, buffer, 0, LENGTH) == SendResult.SENT;
+    sent &= answers.flush() == SendResult.SENT;
     if (!sent) {
       throw new IllegalStateException("no room");
     }

@@ -162,7 +162,8 @@ class ClustersTest {
   }
 
   private boolean answer(AnswerPublisher answers, long clientSequence) {
-    return answers.publish(AnswerStatus.OK, 8, clientSequence, 0, buffer, 0, 1) == SendResult.SENT;
+    return answers.publish(AnswerStatus.OK, 8, clientSequence, 0, buffer, 0, 1) == SendResult.SENT
+        && answers.flush() == SendResult.SENT;
   }
 
   private ClusterId cluster(long id, String who) {

@@ -57,6 +57,7 @@ class Ipv6Test {
       UnsafeBuffer one = new UnsafeBuffer(new byte[1]);
       group.await(
           "answer", () -> answers.publish(AnswerStatus.OK, 8, 1, 5, one, 0, 1) == SendResult.SENT);
+      group.await("flushed", () -> answers.flush() == SendResult.SENT);
       group.await("it came", () -> client.answers.equals(List.of("1 OK 8 1 5")));
       assertEquals(List.of(), group.errors);
     }

@@ -161,6 +161,7 @@ class LoopbackTest {
         group.await(
             "answer",
             () -> answers.publish(AnswerStatus.OK, 8, 1, 5, buffer, 0, length) == SendResult.SENT);
+        group.await("flushed", () -> answers.flush() == SendResult.SENT);
         group.await("both came", () -> client.answers.size() == 2);
         int id = node.nodeId;
         assertEquals(List.of(id + " SESSION_OPENED 8 0 0", id + " OK 8 1 5"), client.answers);

@@ -1,5 +1,6 @@
 package io.hotpair.benchmarks.system;
 
+import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.RecordLayout;
@@ -35,7 +36,7 @@ final class FloorRelay implements ControlHandler, RecordHandler, CatchUpHandler,
   private final Journal journal;
   private final RecordWriter writer = new RecordWriter();
   private final RecordFlyweight record = new RecordFlyweight();
-  private final UnsafeBuffer terms = new UnsafeBuffer(new byte[2 * Integer.BYTES]);
+  private final UnsafeBuffer terms = new UnsafeBuffer(new byte[5 * Integer.BYTES]);
   private final UnsafeBuffer[] waiting = new UnsafeBuffer[SLOTS];
   private final int[] lengths = new int[SLOTS];
   private final Long2ObjectHashMap<AnswerPublisher> clients = new Long2ObjectHashMap<>();
@@ -53,6 +54,8 @@ final class FloorRelay implements ControlHandler, RecordHandler, CatchUpHandler,
     isAcking = !isFirst && hops == 4;
     terms.putInt(0, WINDOW);
     terms.putInt(Integer.BYTES, Topology.MAX_PAYLOAD_LENGTH);
+    terms.putInt(2 * Integer.BYTES, Integer.MAX_VALUE); // the session timeout
+    terms.putInt(4 * Integer.BYTES, ReplicatedState.RULES);
   }
 
   void transport(NodeTransport value) {
@@ -136,7 +139,8 @@ final class FloorRelay implements ControlHandler, RecordHandler, CatchUpHandler,
     AnswerPublisher client = clients.get(record.sessionId());
     return client == null
         || client.publish(
-                AnswerStatus.OK,
+                AnswerStatus
+                    .REPEAT, // OK would wait in a batch, and the floor is that of single hops
                 record.sessionId(),
                 record.clientSequence(),
                 record.sequence(),

@@ -44,12 +44,12 @@ final class Names {
     return names;
   }
 
-  /** From 0.3.0, the reference describes the options that many commands share only once. */
+  /** The reference describes the options that many commands share only once. */
   private static String withSharedOptions(String command, Map<String, String> sections) {
     String own = sections.get(command);
     StringBuilder text = new StringBuilder(own);
     if (own.contains(" [-hV]")) {
-      text.append(sections.getOrDefault("standard options", ""));
+      text.append(sections.get("standard options"));
     }
     SHARED.matcher(own).results().forEach(link -> text.append(sections.get(link.group(1))));
     return text.toString();

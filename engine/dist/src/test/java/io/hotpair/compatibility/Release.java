@@ -9,15 +9,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A built checkout, its unpacked archive, the jars of its public API, and the JDK that runs it. */
-record Release(Path checkout, Path home, List<Path> jars, String jdk) {
-  private static final String OWN_JDK = System.getProperty("java.home");
-
-  /** Builds the last release. It runs on the JDK in {@code -Dlast.release.jdk}, if that is set. */
+/** A built checkout, its unpacked archive, and the jars of its public API. */
+record Release(Path checkout, Path home, List<Path> jars) {
   static Release buildLast(Path directory) throws IOException {
-    Release last = unpack(LastRelease.build(directory), directory.resolve("archive"));
-    String jdk = System.getProperty("last.release.jdk", OWN_JDK);
-    return new Release(last.checkout, last.home, last.jars, jdk);
+    return unpack(LastRelease.build(directory), directory.resolve("archive"));
   }
 
   static Release unpack(Path checkout, Path home) throws IOException {
@@ -28,7 +23,7 @@ record Release(Path checkout, Path home, List<Path> jars, String jdk) {
     String version =
         archive.get(0).getFileName().toString().replaceAll("^hotpair|[.]tar[.]gz$", "");
     jars.add(checkout.resolve("engine/kit/target/hotpair-test-kit" + version + ".jar"));
-    return new Release(checkout, home, jars, OWN_JDK);
+    return new Release(checkout, home, jars);
   }
 
   private static List<Path> files(Path directory, String pattern) {
@@ -39,15 +34,13 @@ record Release(Path checkout, Path home, List<Path> jars, String jdk) {
 
   Program hotpair(Object... arguments) {
     return Program.of(home.resolve("hotpair"), arguments)
-        .env("JAVA_HOME", jdk)
+        .env("JAVA_HOME", System.getProperty("java.home"))
         .env("HOTPAIR_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1")
         .env("HOTPAIR_WARM_UP", "off");
   }
 
-  /** Returns a reference page. Up to 0.4.0, these pages were directly in {@code docs}. */
+  /** Returns a page of the generated reference. */
   String page(String name) {
-    Path reference = checkout.resolve("docs/reference");
-    return TestFiles.text(
-        (Files.isDirectory(reference) ? reference : reference.getParent()).resolve(name));
+    return TestFiles.text(checkout.resolve("docs/reference").resolve(name));
   }
 }

@@ -52,7 +52,7 @@ final class TextTargets {
             TextTargets::readSettings,
             List.of(
                 SETTINGS.getBytes(StandardCharsets.UTF_8),
-                SETTINGS.getBytes(StandardCharsets.UTF_16))),
+                ("\uFEFF" + SETTINGS).getBytes(StandardCharsets.UTF_8))),
         Target.ofFile(
             "system-settings",
             SettingsException.class,

@@ -14,11 +14,12 @@ import org.agrona.collections.Long2ObjectHashMap;
  * Writes and reads the snapshot of the FIX sessions and their orders. A header frame holds the
  * counts. One frame follows for each session, each order and each ClOrdID of the trading day.
  *
- * <p>Before service version 3, the snapshot uses the first format, so that older nodes can read it.
- * That format has no frames for the day's ClOrdIDs. From version 5, the third format appends the
- * state of resets to each session, and the expiry to each order. From version 6, the fourth format
- * also appends a session's newest output and its trading days. From version 7, the fifth format
- * appends the losses of history to the header, and the recovery from them to each session.
+ * <p>Before service version 3, the snapshot uses the first format, because it can fall inside old
+ * records. That format has no frames for the day's ClOrdIDs. From version 5, the third format
+ * appends the state of resets to each session, and the expiry to each order. From version 6, the
+ * fourth format also appends a session's newest output and its trading days. From version 7, the
+ * fifth format appends the losses of history to the header, and the recovery from them to each
+ * session.
  */
 final class FixSnapshot {
   private static final long FIRST_FORMAT = 0x4649_5801;

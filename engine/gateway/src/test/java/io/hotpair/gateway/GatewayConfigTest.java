@@ -12,6 +12,7 @@ import io.hotpair.engine.config.SettingsException;
 import io.hotpair.gateway.access.Passwords;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -122,7 +123,7 @@ class GatewayConfigTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"ISO-8859-1", "UTF-16", "UTF-16LE"})
+  @ValueSource(strings = {"ISO-8859-1", "UTF-8"})
   void shouldAddAPasswordToAnEditedFile(Charset charset, @TempDir Path directory)
       throws IOException {
     char[] old = "OLD".toCharArray();
@@ -133,6 +134,15 @@ class GatewayConfigTest {
     Passwords passwords = start(secured).access().passwords();
     assertTrue(passwords.verify(GatewayPasswords.REALM, "A", old));
     assertTrue(passwords.verify(GatewayPasswords.REALM, "A", added));
+  }
+
+  @Test
+  void shouldLeaveAPasswordFileInUtf16Unchanged(@TempDir Path directory) throws IOException {
+    Path file = Files.writeString(directory.resolve("passwords"), "# old", StandardCharsets.UTF_16);
+    Settings secured = settings.with(Setting.GATEWAY_PASSWORDS, file);
+
+    assertFails(IOException.class, () -> GatewayPasswords.add(secured, "a"), "save it as UTF-8");
+    assertEquals("# old", Files.readString(file, StandardCharsets.UTF_16));
   }
 
   @ParameterizedTest

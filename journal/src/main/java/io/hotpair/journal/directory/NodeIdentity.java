@@ -15,13 +15,15 @@ import java.util.Map;
  */
 public record NodeIdentity(String clusterName, int nodeId) {
   public static final String FILE_NAME = "NODE";
-  private static final long FORMAT = 1;
+
+  /** The format of a directory whose journal has no batches. It is read, and never written. */
+  private static final long FORMAT_WITHOUT_BATCHES = 1;
 
   /**
-   * The format of a directory whose journal may have batches. An older build must refuse it,
-   * because that build would take a batch for a torn write, and discard the records from there on.
+   * A build that knows no batches must refuse this format, because it would take a batch for a torn
+   * write, and discard the records from there on.
    */
-  private static final long FORMAT_WITH_BATCHES = 2;
+  private static final long FORMAT = 2;
 
   public static NodeIdentity read(Path directory) {
     if (!Files.isDirectory(directory)) {
@@ -30,8 +32,8 @@ public record NodeIdentity(String clusterName, int nodeId) {
     }
     NodeFiles.requireRestoreComplete(directory);
     KeyValueFile file = KeyValueFile.read(directory.resolve(FILE_NAME));
-    if (file.number("format") != FORMAT) {
-      file.requireFormat(FORMAT_WITH_BATCHES);
+    if (file.number("format") != FORMAT_WITHOUT_BATCHES) {
+      file.requireFormat(FORMAT);
     }
     return new NodeIdentity(file.text("cluster"), (int) file.number("node"));
   }
@@ -42,6 +44,7 @@ public record NodeIdentity(String clusterName, int nodeId) {
     if (Files.exists(file)) {
       NodeIdentity owner = read(directory);
       if (owner.equals(this)) {
+        markForBatches(directory);
         return;
       }
       if (hasTakenPart(directory)) {
@@ -60,16 +63,14 @@ public record NodeIdentity(String clusterName, int nodeId) {
       throw new JournalException(
           file + " is missing though there are segments: restore it, or move the segments away");
     }
-    write(directory, false);
+    write(directory);
   }
 
-  public static boolean isMarkedForBatches(Path directory) {
-    return KeyValueFile.read(directory.resolve(FILE_NAME)).number("format") == FORMAT_WITH_BATCHES;
-  }
-
-  /** Changes the directory's format durably. This must precede the first batch. */
+  /** Raises an old directory's format durably. This must precede the first batch. */
   public static void markForBatches(Path directory) throws IOException {
-    read(directory).write(directory, true);
+    if (KeyValueFile.read(directory.resolve(FILE_NAME)).number("format") != FORMAT) {
+      read(directory).write(directory);
+    }
   }
 
   /** Copies the file to another directory, atomically and durably. */
@@ -78,9 +79,9 @@ public record NodeIdentity(String clusterName, int nodeId) {
         toDirectory.resolve(FILE_NAME), Files.readString(fromDirectory.resolve(FILE_NAME)));
   }
 
-  void write(Path directory, boolean hasBatches) throws IOException {
+  void write(Path directory) throws IOException {
     Map<String, String> values = new LinkedHashMap<>();
-    values.put("format", Long.toString(hasBatches ? FORMAT_WITH_BATCHES : FORMAT));
+    values.put("format", Long.toString(FORMAT));
     values.put("cluster", clusterName);
     values.put("node", Integer.toString(nodeId));
     DurableFiles.replace(directory.resolve(FILE_NAME), KeyValueFile.format(values));

@@ -28,7 +28,6 @@ public final class OpenDirectory implements AutoCloseable {
   private Object lockKey;
   private long lockModifiedMs;
   private volatile SkipTable skips;
-  private volatile boolean storesBatches;
   private boolean isUnlocked;
   private boolean isClosed;
 
@@ -47,7 +46,6 @@ public final class OpenDirectory implements AutoCloseable {
     identityFile = directory.resolve(NodeIdentity.FILE_NAME).toFile();
     incarnationFile = directory.resolve(IncarnationFile.FILE_NAME).toFile();
     skipFile = SkipFile.path(directory).toFile();
-    storesBatches = NodeIdentity.isMarkedForBatches(directory);
   }
 
   public long incarnation() {
@@ -61,16 +59,6 @@ public final class OpenDirectory implements AutoCloseable {
   public synchronized void storeSkips(SkipTable table) throws IOException {
     SkipFile.write(directory, table);
     skips = table;
-  }
-
-  public boolean storesBatches() {
-    return storesBatches;
-  }
-
-  /** See {@link NodeIdentity#markForBatches}. */
-  public synchronized void markForBatches() throws IOException {
-    NodeIdentity.markForBatches(directory);
-    storesBatches = true;
   }
 
   /**
@@ -95,7 +83,7 @@ public final class OpenDirectory implements AutoCloseable {
       isUnlocked = false;
     }
     if (lacksIdentity) {
-      identity.write(directory, storesBatches);
+      identity.write(directory);
     }
     if (lacksIncarnation) {
       new IncarnationFile(directory).write(incarnation);

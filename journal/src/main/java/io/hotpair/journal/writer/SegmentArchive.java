@@ -56,10 +56,7 @@ public final class SegmentArchive {
     if (!continues(archive, segment)) {
       setAside(archive.journalDirectory());
     }
-    if (NodeIdentity.isMarkedForBatches(store.journalDirectory())
-        && !NodeIdentity.isMarkedForBatches(archive.journalDirectory())) {
-      NodeIdentity.markForBatches(archive.journalDirectory());
-    }
+    NodeIdentity.markForBatches(archive.journalDirectory());
     SkipTable skips = SkipFile.read(store.journalDirectory());
     if (!skips.rows().isEmpty()) {
       SkipFile.write(archive.journalDirectory(), skips);

@@ -42,7 +42,6 @@ class PowerFailureTest {
   void shouldSeekEverySurvivingRecordOfAFileThatIsShorterThanItsIndex() throws IOException {
     Path original = directory.resolve("original");
     try (ChronicleJournal journal = JournalFixture.open(original)) {
-      journal.allowBatches();
       journal.maintain();
       fixture.append(journal, 1, 10);
       while (journal.lastSequence() < 60_000) {

@@ -15,9 +15,6 @@ import io.hotpair.journal.JournalFixture;
 import io.hotpair.journal.directory.DirectoryLock;
 import io.hotpair.journal.directory.JournalReader;
 import io.hotpair.journal.directory.Membership;
-import io.hotpair.journal.directory.NodeIdentity;
-import io.hotpair.journal.record.BatchTest;
-import io.hotpair.journal.record.BatchWriter;
 import io.hotpair.journal.record.SkipTable;
 import io.hotpair.journal.segment.SegmentQueues;
 import io.hotpair.journal.segment.SegmentStore;
@@ -116,7 +113,6 @@ class DeletedSegmentsTest {
   @Test
   void shouldKeepRecordsFromBeforeAndAfterEachDeletion() throws IOException {
     append(1, 25);
-    journal.allowBatches();
     journal.storeSkips(new SkipTable(List.of(new SkipTable.Skip(1, 3))));
     for (int round = 0; round < 3; round++) {
       journal.maintain();
@@ -132,7 +128,7 @@ class DeletedSegmentsTest {
     assertReopensWith(1, 34);
     assertEquals(1, journal.skips().rows().size());
     assertEquals(2, journal.incarnation());
-    assertTrue(NodeIdentity.isMarkedForBatches(directory));
+    assertTrue(Files.readString(directory.resolve("NODE")).startsWith("format=2\n"));
   }
 
   @ParameterizedTest
@@ -458,21 +454,6 @@ class DeletedSegmentsTest {
     Files.delete(directory.resolve("MEMBERSHIP"));
     assertTrue(membership.rewriteDeleted());
     assertEquals(content, Files.readString(directory.resolve("MEMBERSHIP")));
-  }
-
-  @Test
-  void shouldStoreABatchOnlyInADirectoryThatIsMarkedForIt() {
-    append(1, 1);
-    journal.allowBatches();
-    for (boolean isMarked : new boolean[] {false, true}) {
-      assertEquals(isMarked, NodeIdentity.isMarkedForBatches(directory));
-      BatchWriter batch = new BatchWriter();
-      batch.add(BatchTest.operation(1, journal.lastSequence() + 1, 5, 7, 1, ""));
-      long before = journal.appendedBytes();
-      journal.append(batch);
-      assertEquals(isMarked, journal.appendedBytes() - before == batch.length());
-      journal.maintain();
-    }
   }
 
   @Test

@@ -8,9 +8,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Sends the primary's live records. Not thread-safe. It does not allocate. */
 public final class RecordPublisher implements AutoCloseable {
-  /**
-   * The first eight bytes of a probe. No record or batch begins with them, so old builds ignore it.
-   */
+  /** The first eight bytes of a probe. No record or batch begins with them. */
   public static final long PROBE_MARKER = -1;
 
   /** The length of a short probe: the marker and a token. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lets a socket decline its optional streams, as a process in the inactive site does (X4). Each
  * status message carries the wish, so no sender needs to know the sites. Only the sender knows
- * whether its stream is optional ({@link Destinations}), and earlier releases ignore the flag.
+ * whether its stream is optional ({@link Destinations}).
  *
  * <p>Use it only on the receiver thread. It allocates once for each stream.
  */

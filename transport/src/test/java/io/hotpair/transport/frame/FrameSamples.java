@@ -35,6 +35,7 @@ import io.hotpair.transport.sbe.StreamAnsweredEncoder;
 import io.hotpair.transport.sbe.ViewEncoder;
 import io.hotpair.transport.sbe.WelcomeEncoder;
 import io.hotpair.transport.sbe.WireRole;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.agrona.MutableDirectBuffer;
@@ -44,6 +45,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class FrameSamples {
   private static final int VERSION_OFFSET = 6;
   private static final int MORE = 5;
+  private static final int SHORT_JOIN_BLOCK_LENGTH = 185;
 
   private final MessageHeaderEncoder header = new MessageHeaderEncoder();
   private final Map<String, byte[]> frames = new LinkedHashMap<>();
@@ -57,32 +59,38 @@ public final class FrameSamples {
     return samples.frames;
   }
 
-  /** The messages that a released version has, without the fields that were added since. */
-  public static Map<String, byte[]> ofVersion(int version) {
-    Map<String, byte[]> older = new LinkedHashMap<>();
-    all()
-        .forEach((name, frame) -> {
-          ReleasedLayout layout = ReleasedLayout.of(version, new UnsafeBuffer(frame).getShort(2));
-          if (layout != null) {
-            older.put(name, downgrade(frame, layout, version));
-          }
-        });
-    return older;
+  /**
+   * The messages as release 0.5.0 sends them. It marks each with the oldest version from 6 on that
+   * has its layout, and leaves a Join's last fields out if they are empty.
+   */
+  public static Map<String, byte[]> ofLastRelease() {
+    Map<String, Integer> later =
+        Map.of(
+            "Pause",
+            7,
+            "Confirm",
+            8,
+            "PositionQuery",
+            8,
+            "Forced",
+            9,
+            "SiteReport",
+            9,
+            "StreamAnswered",
+            10);
+    Map<String, byte[]> frames = all();
+    frames.put("Join", shortJoin(frames.get("Join")));
+    frames.forEach(
+        (name, frame) -> frame[VERSION_OFFSET] = later.getOrDefault(name, 6).byteValue());
+    return frames;
   }
 
-  private static byte[] downgrade(byte[] frame, ReleasedLayout layout, int version) {
-    UnsafeBuffer from = new UnsafeBuffer(frame);
-    int tailStart = MessageHeaderEncoder.ENCODED_LENGTH + from.getShort(0);
-    int tailEnd = layout.entryLength > 0 ? frame.length : tailStart;
-    for (int i = 0; i < layout.dataFields; i++) {
-      tailEnd += Integer.BYTES + from.getInt(tailEnd);
-    }
-    int blockEnd = MessageHeaderEncoder.ENCODED_LENGTH + layout.blockLength(version);
-    UnsafeBuffer to = new UnsafeBuffer(new byte[blockEnd + tailEnd - tailStart]);
-    to.putBytes(0, frame, 0, blockEnd);
-    to.putBytes(blockEnd, frame, tailStart, tailEnd - tailStart);
-    to.putShort(0, (short) layout.blockLength(version));
-    to.putShort(VERSION_OFFSET, (short) version);
+  private static byte[] shortJoin(byte[] frame) {
+    int blockEnd = MessageHeaderEncoder.ENCODED_LENGTH + SHORT_JOIN_BLOCK_LENGTH;
+    int tailStart = MessageHeaderEncoder.ENCODED_LENGTH + JoinEncoder.BLOCK_LENGTH;
+    UnsafeBuffer to = new UnsafeBuffer(Arrays.copyOf(frame, blockEnd + frame.length - tailStart));
+    to.putBytes(blockEnd, frame, tailStart, frame.length - tailStart);
+    to.putShort(0, (short) SHORT_JOIN_BLOCK_LENGTH);
     return to.byteArray();
   }
 

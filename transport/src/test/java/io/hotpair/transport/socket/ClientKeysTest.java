@@ -183,6 +183,7 @@ class ClientKeysTest {
       group.await(
           "an answer is sent",
           () -> answers.publish(AnswerStatus.OK, 1, 1, 5, buffer, 0, 8) == SendResult.SENT);
+      group.await("flushed", () -> answers.flush() == SendResult.SENT);
       group.await("the answer arrives", () -> client.answers.size() == 1);
     }
   }

@@ -23,7 +23,6 @@ class DatagramCheckTest {
         named("status message", Datagram.ofType(HeaderFlyweight.HDR_TYPE_SM, 36)),
         named("NAK", nak()),
         named("question", Datagram.ofType(LifeFrame.QUESTION, 24)),
-        named("answer of an older build", Datagram.ofType(LifeFrame.ANSWER, 24)),
         named("answer", Datagram.ofType(LifeFrame.ANSWER, 32)));
   }
 
@@ -64,6 +63,7 @@ class DatagramCheckTest {
         named("NAK of a negative length", nak().withInt(24, -1)),
         named("error frame", Datagram.ofType(HeaderFlyweight.HDR_TYPE_ERR, 40)),
         named("short question", Datagram.ofType(LifeFrame.QUESTION, 16)),
+        named("answer without a join position", Datagram.ofType(LifeFrame.ANSWER, 24)),
         named("unaligned join position", Datagram.ofType(LifeFrame.ANSWER, 32).withInt(28, 4)));
   }
 

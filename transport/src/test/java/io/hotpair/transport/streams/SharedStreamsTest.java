@@ -91,6 +91,7 @@ class SharedStreamsTest {
             fromNode.publish(AnswerStatus.OK, id, sent + 1, 0, EMPTY, 0, 0) == SendResult.SENT
                 ? 1
                 : 0;
+        fromNode.flush();
         streams.poll(10);
       }
       return sent - before;
@@ -104,7 +105,7 @@ class SharedStreamsTest {
 
   @Test
   void shouldPauseAClientThatIsNotPolledAndServeTheOther() {
-    slow.transport.allowPauses(true);
+
     assertEquals(5, slow.send(100), "one frame was in flight");
     for (int i = 1; i <= 20; i++) {
       nowNs += Recipients.PAUSE_NS / 4;
@@ -120,7 +121,8 @@ class SharedStreamsTest {
   }
 
   @Test
-  void shouldBoundTheInboxesIfTheNodesCannotPause() {
+  void shouldBoundTheInboxesIfThePausesAreLost() {
+    toNodes = frame -> {};
     assertEquals(100, slow.send(100));
     assertEquals(100, fast.send(100));
     Client third = new Client(3);
@@ -146,6 +148,7 @@ class SharedStreamsTest {
 
   @Test
   void shouldFreeAClosedClientsFramesAndCloseWithTheLastClient() {
+    toNodes = frame -> {}; // no pause arrives
     slow.send(10);
     slow.transport.close();
     slow.transport.close();

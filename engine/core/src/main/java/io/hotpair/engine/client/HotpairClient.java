@@ -431,7 +431,7 @@ public final class HotpairClient implements AutoCloseable {
    * that someone repeats is really that operation. This needs {@link ClientContext#keepChecksums}.
    *
    * @return the CRC-32 of the operation, or {@link #NO_CHECKSUM}. The cluster keeps one session
-   *     window of a name's checksums, at most 65,536, from Hotpair's rules version 8 on.
+   *     window of a name's checksums, at most 65,536.
    */
   public long checksumOf(long clientSequence) {
     return session.requests().checksumOf(clientSequence);

@@ -185,15 +185,14 @@ public final class StreamFollower implements AutoCloseable {
 
   /**
    * Returns the epoch of the cluster's last loss of history, as in {@link
-   * io.hotpair.engine.service.HistoryLoss#epoch}. Before the first loss, it is the epoch in which
-   * rules version 11 took effect.
+   * io.hotpair.engine.service.HistoryLoss#epoch}. Before the first loss, it is the first epoch in
+   * which the cluster tracked losses.
    *
    * <p>During {@link OutputListener#onOutput}, the result is that of the node that has sent the
    * output. Two outputs with the same {@link #clusterId}, loss epoch and number are then equal,
    * unless an operator has accepted a replay with other results.
    *
-   * @return the epoch, or 0 if it is unknown: before rules version 11, until a node has responded,
-   *     and briefly after a loss.
+   * @return the epoch, or 0 if it is unknown: until a node has responded, and briefly after a loss.
    */
   public long lossEpoch() {
     return subscription.lossEpoch();

@@ -61,8 +61,8 @@ public final class SystemSettings {
   /**
    * Loads a system file.
    *
-   * @param file a file in {@link java.util.Properties} format, encoded in UTF-8 or UTF-16. If a key
-   *     is repeated, its last value counts.
+   * @param file a file in {@link java.util.Properties} format, encoded in UTF-8. If a key is
+   *     repeated, its last value counts.
    * @throws SettingsException if the file cannot be read or is invalid.
    */
   public static SystemSettings load(Path file) {

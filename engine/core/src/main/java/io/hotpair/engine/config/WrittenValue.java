@@ -1,6 +1,6 @@
 package io.hotpair.engine.config;
 
-import io.hotpair.engine.internal.text.TextEncoding;
+import io.hotpair.engine.internal.text.VisibleText;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -157,7 +157,7 @@ final class WrittenValue {
   }
 
   private SettingsException refuse(String why) {
-    String shown = TextEncoding.visible(text);
+    String shown = VisibleText.of(text);
     return new SettingsException(setting.key() + " = " + shown + " (" + origin + "): " + why);
   }
 }

@@ -211,7 +211,6 @@ final class FakeNode implements AnswerOutput, AutoCloseable {
 
   /** Stores the operations that {@code work} commits as one journal entry. */
   void inOneBatch(Runnable work) {
-    journal.allowBatches();
     journal.maintain();
     batch = new BatchWriter();
     work.run();
@@ -291,7 +290,7 @@ final class FakeNode implements AnswerOutput, AutoCloseable {
         new JournalReplay.Context()
             .directory(other)
             .service(new Sum())
-            .snapshot(ReplayStart.newest(other, Long.MAX_VALUE, Long.MAX_VALUE).orElse(null));
+            .snapshot(ReplayStart.newest(other, null, Long.MAX_VALUE, Long.MAX_VALUE).orElse(null));
     try (JournalReplay replay = JournalReplay.open(context)) {
       assertEquals(sequence, replay.run());
       assertEquals(digests.get((int) sequence), replay.state().digest());

@@ -8,7 +8,6 @@ import io.hotpair.engine.internal.snapshot.OutputRebuilder;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.status.NodePosition;
-import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.replay.JournalReplay;
@@ -105,7 +104,7 @@ class SkippedHistoryTest extends BackupFixture {
 
   /** Skips record 11, so that only a snapshot shows it. */
   private SnapshotStore skipAsEarlierRelease() {
-    node.rules(RulesFeature.SKIPS_ARE_STORED.since() - 1).runTo(10).skipNext().snapshot();
+    node.rules(6).runTo(10).skipNext().snapshot();
     node.journal.storeSkips(SkipTable.NONE);
     SnapshotStore store = new SnapshotStore(node.directory);
     store.onStart(newest(store));

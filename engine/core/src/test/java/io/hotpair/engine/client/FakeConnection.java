@@ -3,6 +3,7 @@ package io.hotpair.engine.client;
 import io.hotpair.engine.internal.client.Connection;
 import io.hotpair.engine.kernel.client.QueryMode;
 import io.hotpair.engine.kernel.client.SessionConfig;
+import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.engine.session.SessionName;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
@@ -114,8 +116,12 @@ final class FakeConnection implements Connection {
 
   @Override
   public SessionConfig config() {
-    return SessionConfig.read(
-        new UnsafeBuffer(new byte[] {WINDOW, 0, 0, 0, MAX_LENGTH, 0, 0, 0}), 0, 2 * Integer.BYTES);
+    return new SessionConfig(
+        WINDOW,
+        MAX_LENGTH,
+        TimeUnit.MILLISECONDS.toNanos(Integer.MAX_VALUE),
+        0,
+        ReplicatedState.RULES);
   }
 
   @Override

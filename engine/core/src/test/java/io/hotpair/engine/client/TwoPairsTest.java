@@ -10,6 +10,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.PortSearch;
+import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.testing.Await;
 import io.hotpair.transport.driver.MediaDriverContext;
 import io.hotpair.transport.driver.MediaDriverLauncher;
@@ -154,7 +155,7 @@ class TwoPairsTest implements AnswerListener {
    */
   private final class FakeNode implements IngressHandler, AutoCloseable {
     private final String name;
-    private final UnsafeBuffer config = new UnsafeBuffer(new byte[2 * Integer.BYTES]);
+    private final UnsafeBuffer config = new UnsafeBuffer(new byte[5 * Integer.BYTES]);
     private final List<String> names = new ArrayList<>();
     private final MediaDriverLauncher driver;
     private final NodeTransport transport;
@@ -169,6 +170,8 @@ class TwoPairsTest implements AnswerListener {
       this.name = name;
       config.putInt(0, 16);
       config.putInt(Integer.BYTES, PAIR_LENGTH);
+      config.putInt(2 * Integer.BYTES, Integer.MAX_VALUE);
+      config.putInt(4 * Integer.BYTES, ReplicatedState.RULES);
       driver =
           MediaDriverLauncher.launch(
               new MediaDriverContext()
@@ -222,6 +225,7 @@ class TwoPairsTest implements AnswerListener {
         long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
       offered++;
       publisher.publish(AnswerStatus.OK, sessionId, clientSequence, 1, buffer, offset, length);
+      publisher.flush();
       return true;
     }
 

@@ -133,24 +133,24 @@ class SettingsFileTest {
     }
   }
 
-  @Test
-  void shouldReadWhateverEncodingAndLineEndsItWasSavedWith() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\ufeff"})
+  void shouldReadAnyLineEndsWithOrWithoutAByteOrderMark(String mark) throws IOException {
     String text = "hotpair.node.id = 1\r\n# comment\r\n\r\nhotpair.dir\u00a0= /data/b\u00f6rse\r\n";
-    for (String mark : new String[] {"", "\ufeff"}) {
-      for (Charset charset :
-          new Charset[] {
-            StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE
-          }) {
-        Settings settings = load((mark + text).getBytes(charset));
-        assertEquals("1", settings.get(Setting.NODE_ID), charset + mark);
-        assertEquals("/data/b\u00f6rse", settings.get(Setting.DIR), charset + mark);
-      }
+    for (String start : List.of(mark, mark + "# comment\r\n")) {
+      Settings settings = load(start + text);
+      assertEquals("1", settings.get(Setting.NODE_ID));
+      assertEquals("/data/b\u00f6rse", settings.get(Setting.DIR));
     }
-    assertEquals("/data/n1", load("hotpair.dir=/data/n1\r").get(Setting.DIR));
-    SettingsException refused =
-        assertThrows(
-            SettingsException.class, () -> load(text.getBytes(StandardCharsets.ISO_8859_1)));
-    assertTrue(refused.getMessage().contains("save it as UTF-8"), refused.getMessage());
+    assertEquals("/data/n1", load(mark + "hotpair.dir=/data/n1\r").get(Setting.DIR));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ISO-8859-1, b\u00f6rse", "UTF-16, a", "UTF-16LE, a", "UTF-16BE, a", "UTF-32, a"})
+  void shouldNameAnotherEncodingAsTheCause(Charset charset, String name) {
+    byte[] bytes = ("hotpair.dir=" + name + "\r\n").getBytes(charset);
+    assertContains(
+        assertThrows(SettingsException.class, () -> load(bytes)).getMessage(), "save it as UTF-8");
   }
 
   @ParameterizedTest

@@ -295,13 +295,7 @@ class OperationSkipperTest implements StrictListener {
   private Throwable skip(int node, long sequence) {
     Path files = pair.journal(node);
     try (Journal journal = open(node, files)) {
-      return new OperationSkipper(
-              journal,
-              () -> open(node, files.resolve("outputs")),
-              new SnapshotStore(files),
-              "hotpair",
-              Fragile::new,
-              4096)
+      return new OperationSkipper(journal, new SnapshotStore(files), "hotpair", Fragile::new, 4096)
           .leaveOut(sequence)
           .failure();
     }

@@ -48,7 +48,7 @@ public final class Tls {
     char[] secret =
         password == null
             ? new char[0]
-            : password.text().lines().findFirst().orElse("").toCharArray();
+            : password.requireDecoded(password.text().lines().findFirst().orElse("")).toCharArray();
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(new ByteArrayInputStream(keystore.bytes()), secret);
     return new Tls(store, secret, clientAuthorities, InstantSource.system());

@@ -113,12 +113,20 @@ class EncryptedChannelIT {
   void shouldReadFilesFromWindowsAndRefuseAKeystoreWithoutAKey() throws Exception {
     TestIdentity gateway = TestIdentity.create(directory, "localhost");
     String pem = Files.readString(gateway.certificate());
-    for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
-      Files.writeString(gateway.password(), "\uFEFF" + TestIdentity.SECRET + "\r\n", charset);
-      Files.writeString(gateway.certificate(), "\uFEFF" + pem + pem, charset);
-      assertEquals("TLS", load(gateway).context().getProtocol());
-      assertEquals(2, Tls.certificates(FileContent.of(gateway.certificate())).size());
+    for (Charset charset : List.of(StandardCharsets.ISO_8859_1, StandardCharsets.UTF_16LE)) {
+      Files.writeString(gateway.password(), "Z\u00FCrich", charset);
+      assertFails(IOException.class, () -> load(gateway), "save it as UTF-8");
     }
+    Files.writeString(gateway.certificate(), pem, StandardCharsets.UTF_16);
+    assertFails(
+        IOException.class,
+        () -> Tls.certificates(FileContent.of(gateway.certificate())),
+        "save it as UTF-8");
+
+    Files.writeString(gateway.password(), "\uFEFF" + TestIdentity.SECRET + "\r\n");
+    Files.writeString(gateway.certificate(), "\uFEFF" + pem + pem);
+    assertEquals("TLS", load(gateway).context().getProtocol());
+    assertEquals(2, Tls.certificates(FileContent.of(gateway.certificate())).size());
     try (OutputStream file = Files.newOutputStream(gateway.keystore())) {
       Tls.certificates(FileContent.of(gateway.certificate()))
           .store(file, TestIdentity.SECRET.toCharArray());

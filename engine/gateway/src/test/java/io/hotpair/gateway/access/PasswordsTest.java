@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,22 +37,14 @@ class PasswordsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "UTF-8, false",
-    "UTF-8, true",
-    "ISO-8859-1, false",
-    "UTF-16LE, false",
-    "UTF-16LE, true",
-    "UTF-16BE, false",
-    "UTF-16BE, true"
-  })
+  @CsvSource({"UTF-8, false", "UTF-8, true", "ISO-8859-1, false"})
   void shouldReadAFileAsEditorsSaveIt(Charset charset, boolean hasMark) throws IOException {
     String text =
         String.join(
             "\r\n",
             (hasMark ? "\uFEFF" : "") + line("A", "a", OLD) + " # old",
             "  # Z\u00FCrich",
-            "\u00A0",
+            charset.equals(StandardCharsets.UTF_8) ? "\u00A0" : "",
             "\t" + line("B", "#1", OLD).replace(' ', '\t') + "#new",
             "  #" + line("C", "c", OLD));
     Passwords passwords = open(Files.writeString(directory.resolve("passwords"), text, charset));
@@ -59,6 +52,14 @@ class PasswordsTest {
     assertTrue(passwords.verify("B", "#1", OLD));
     assertFalse(passwords.verify("C", "c", OLD));
     assertFalse(passwords.verify("A", "A", OLD));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ISO-8859-1, Z\u00FCrich", "UTF-16, a", "UTF-16LE, a", "UTF-16BE, a"})
+  void shouldNameAnotherEncodingAsTheCause(Charset charset, String user) throws IOException {
+    Path file = Files.writeString(directory.resolve("passwords"), line("A", user, OLD), charset);
+
+    assertFails(IOException.class, () -> open(file), "the.setting " + file + " is not in UTF-8");
   }
 
   @Test

@@ -160,7 +160,7 @@ public interface ReplicatedService {
   /**
    * Called once when a client session ends, with the reason. The session's name and key are still
    * available from the {@link ServiceContext}. The default implementation calls {@link
-   * #onSessionClose(long, long)}. Before Hotpair's rules version 8, only that method is called.
+   * #onSessionClose(long, long)}.
    *
    * @param timestampNs the replicated time, in nanoseconds since 1970-01-01T00:00Z.
    */
@@ -171,9 +171,8 @@ public interface ReplicatedService {
   /**
    * Called when a session has opened its durable name, after {@link #onSessionOpen} and before its
    * first operation. An earlier session with that name may still be open, but none of its
-   * operations is applied any more. Closing the new session does not undo that. The call needs
-   * Hotpair's rules version 8. If an upgrade goes from an earlier version straight to 9, it also
-   * reports the names that are open at that moment. The default implementation does nothing.
+   * operations is applied any more. Closing the new session does not undo that. The default
+   * implementation does nothing.
    *
    * @param name the same as {@link ServiceContext#sessionName}.
    * @param timestampNs the replicated time, in nanoseconds since 1970-01-01T00:00Z.
@@ -184,8 +183,8 @@ public interface ReplicatedService {
    * Called instead of a callback that an operator has skipped, at the same sequence number on every
    * node and in every replay. Do here what must happen in any case, such as consuming a message's
    * number, or scheduling the next timer. This method may change the state and publish outputs. If
-   * it throws, the replica stops, and an operator can skip this call too. The call needs Hotpair's
-   * rules version 10. The default implementation does nothing.
+   * it throws, the replica stops, and an operator can skip this call too. The default
+   * implementation does nothing.
    *
    * <p>A change to this method that affects an earlier skip needs a new {@link #rulesVersion}.
    */
@@ -201,7 +200,7 @@ public interface ReplicatedService {
    * <p>Clients may have seen answers and outputs that this state knows nothing of. Do here what
    * keeps them from being repeated, such as starting a new range of identifiers. This method may
    * change the state and publish outputs. If it throws, the replica stops, and an operator can skip
-   * the call. The call needs Hotpair's rules version 11. The default implementation does nothing.
+   * the call. The default implementation does nothing.
    *
    * <p>A change to this method that affects an earlier call needs a new {@link #rulesVersion}.
    */

@@ -84,7 +84,7 @@ public interface ServiceContext {
    * <p>The client may open another session. To keep it out, also reject its operations.
    *
    * @return false if nothing has changed. The session has ended already, or belongs to an
-   *     in-process client or a link, or the cluster does not use Hotpair's rules version 8 yet.
+   *     in-process client or a link.
    * @throws IllegalStateException unless the current callback is for an operation, a timer or a
    *     session.
    */

@@ -1,6 +1,6 @@
 package io.hotpair.engine.flow;
 
-import io.hotpair.engine.internal.text.TextEncoding;
+import io.hotpair.engine.internal.text.VisibleText;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -254,7 +254,7 @@ final class LobsterLine {
             + " (column "
             + (column + firstColumn + 1)
             + ") \""
-            + TextEncoding.visible(
+            + VisibleText.of(
                 new String(
                     bytes, starts[column], ends[column] - starts[column], StandardCharsets.UTF_8))
             + "\" "

@@ -1,9 +1,11 @@
 package io.hotpair.engine.flow;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests LOBSTER files as downloaded, and as rewritten by spreadsheets and data frames. */
 class LobsterFormsTest {
@@ -94,11 +97,16 @@ class LobsterFormsTest {
     final List<String> expected = read(Flows.text(ROWS), 1);
     assertEquals(7, expected.size());
     assertEquals(expected, read(content.getBytes(StandardCharsets.UTF_8), 1));
-    for (final var charset :
-        List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-      assertEquals(expected, read(("\ufeff" + content).getBytes(charset), 1), charset.name());
-      assertEquals(expected, read(Flows.gzip(content.getBytes(charset)), 1), charset.name());
-    }
+    final byte[] marked = ("\ufeff" + content).getBytes(StandardCharsets.UTF_8);
+    assertEquals(expected, read(marked, 1));
+    assertEquals(expected, read(Flows.gzip(marked), 1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16", "x-UTF-16LE-BOM", "UTF-16LE", "UTF-16BE"})
+  void shouldNameAnotherEncodingAsTheCause(Charset charset) {
+    final byte[] content = String.join("\r\n", ROWS).getBytes(charset);
+    assertFails(FlowException.class, () -> read(content, 1), "save it as UTF-8");
   }
 
   @Test

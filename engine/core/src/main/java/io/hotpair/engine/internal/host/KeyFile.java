@@ -104,7 +104,9 @@ public final class KeyFile {
                 + file
                 + " (640 for a group; defaultMode: 0440 in a Kubernetes secret)");
       }
-      return Files.readAllLines(file).stream()
+      return Files.readString(file)
+          .replace("\uFEFF", "")
+          .lines()
           .map(String::strip)
           .filter(line -> !line.isEmpty() && !line.startsWith("#"))
           .toList();
@@ -128,7 +130,7 @@ public final class KeyFile {
           + file;
     }
     return error instanceof CharacterCodingException
-        ? "the file is not text. Copy the cluster's key file over it"
+        ? "the file is not UTF-8 text. Copy the cluster's key file over it"
         : error.toString();
   }
 

@@ -72,7 +72,7 @@ public final class ProcessFile implements AutoCloseable {
    * Describes a process, or the part of a process that serves one component.
    *
    * @param name the process's name, such as node-0 or watchdog
-   * @param service null for a watchdog, and for a node of an earlier release
+   * @param service null for a watchdog
    * @param isAlive false if the process was killed or crashed
    * @param directory the value of {@code hotpair.dir}
    * @param counters the directory of the process's media driver

@@ -74,7 +74,7 @@ public record ServiceBuild(
     }
   }
 
-  /** Returns null for the process file of a watchdog, or of a node of an earlier release. */
+  /** Returns null for the process file of a watchdog. */
   static @Nullable ServiceBuild readFrom(Properties file) {
     String className = file.getProperty(PREFIX + "class");
     return className == null

@@ -23,7 +23,7 @@ public record Build(String version, String commit) {
     }
   }
 
-  /** Reads what {@link #toString} returns. Releases before 0.2.0 report an empty text. */
+  /** Reads what {@link #toString} returns. Any other text is an unknown build. */
   public static Build parse(String text) {
     int plus = text.lastIndexOf('+');
     return plus < 0

@@ -1,9 +1,8 @@
 package io.hotpair.engine.internal.wire;
 
 /**
- * Encodes a skipped call in AlignReply's field {@code skipSequence}. The message cannot grow,
- * because builds of wire version 5 must still accept it. A record's first call is just its sequence
- * number. Other calls exist only from rules version 10, and have the sign bit set.
+ * Encodes a skipped call in AlignReply's field {@code skipSequence}. A record's first call is just
+ * its sequence number. Other calls have the sign bit set.
  */
 final class SkipField {
   private static final int SEQUENCE_BITS = 48;

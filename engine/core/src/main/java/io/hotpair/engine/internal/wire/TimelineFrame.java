@@ -9,8 +9,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Encodes and decodes a node's announcement of its timeline to a client (X2). A node does not know
- * its clients' builds, so the frame is the refusal of query 0, which earlier builds ignore.
+ * Encodes and decodes a node's announcement of its timeline to a client (X2). The frame is the
+ * refusal of query 0, which no client sends.
  */
 public final class TimelineFrame {
   private static final int LENGTH = (Timeline.MAX_ANCESTORS + 1) * Long.BYTES;

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.hotpair.engine.kernel.model.RulesFeature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,9 +114,7 @@ class RetentionTest implements SnapshotEvents {
   @CsvSource({"-1, false", "0, true"})
   void shouldAskForAProofFromTheFirstRulesThatAllowOne(int newer, boolean isAsked) {
     node.close();
-    node =
-        new PublishingNode(
-            directory.resolve("old"), RulesFeature.BUFFERS_ARE_CLEAN.since() + newer);
+    node = new PublishingNode(directory.resolve("old"), 8 + newer);
     node.snapshot(60);
 
     assertEquals(isAsked, keeping(1).snapshotToProve() != null);

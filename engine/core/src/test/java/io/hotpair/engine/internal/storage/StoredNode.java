@@ -200,7 +200,15 @@ final class StoredNode implements AutoCloseable {
     node.peerInbox()
         .on(
             new PeerMessage.AlignReply(
-                1, SELF, epoch + 1, epoch, last, epoch, last, 1, SkipRow.ABSENT));
+                1,
+                SELF,
+                epoch + 1,
+                epoch,
+                last,
+                epoch,
+                last,
+                1,
+                new SkipRow(0, 0, 0, 0, 0, 0, 0, 0)));
     node.peerInbox().onAck(1, 3, epoch + 1, last, last, nowNs);
     pass();
   }

@@ -67,7 +67,7 @@ class StoredViewFileTest {
     View view = new View(9, 9, 0, List.of(new Member(0, 1)));
     StoredView stored =
         new StoredView(
-            1, view, List.of(), List.of(), -1, 6, new Timeline(9, List.of()), 9, SiteState.STEADY);
+            1, view, List.of(), List.of(), -1, 10, new Timeline(9, List.of()), 9, SiteState.STEADY);
     try (StoredViewFile file = StoredViewFile.open(node)) {
       file.write(stored, null);
     }

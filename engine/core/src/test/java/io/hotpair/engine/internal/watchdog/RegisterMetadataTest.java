@@ -70,7 +70,7 @@ class RegisterMetadataTest {
         registrations,
         1L << 40,
         1,
-        5,
+        10,
         new Timeline(9, List.of(7L, 5L)),
         11,
         new SiteState(SiteState.Phase.SWITCHING, 1, 30_000_000));

@@ -99,7 +99,7 @@ class ViewFrameTest {
     assertEquals(timeline, read.timeline());
     assertEquals(11, read.lossEpoch());
     assertEquals(stored.siteState(), read.siteState());
-    assertEquals(5, read.wireVersion(), "a cluster at version 4 continues at version 5");
+    assertEquals(SpeaksFrame.OWN.oldest(), read.wireVersion(), "version 4 is not spoken any more");
     assertNotEquals(read.storage(original).label(), read.storage(copy).label());
   }
 }

@@ -1,7 +1,7 @@
 package io.hotpair.engine.kernel.model;
 
 /**
- * What a registration request adds from wire version 10.
+ * What a registration request says about sites and abandoned history.
  *
  * @param firstSite the nodes of the first site in the node's own settings, with one bit per node
  *     id.

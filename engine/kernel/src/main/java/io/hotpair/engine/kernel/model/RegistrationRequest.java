@@ -20,7 +20,7 @@ package io.hotpair.engine.kernel.model;
  * @param wire the wire versions that the process's build supports
  * @param isObserver whether the process is an observer
  * @param timeline the timeline of the view that is stored in the directory
- * @param details what only a Join frame of wire version 10 carries
+ * @param details what a Join frame carries, and a promise does not
  */
 public record RegistrationRequest(
     int nodeId,

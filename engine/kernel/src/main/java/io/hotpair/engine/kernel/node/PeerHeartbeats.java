@@ -41,7 +41,6 @@ public final class PeerHeartbeats {
     public long applied;
     public int hotpairRules;
     public int serviceRules;
-    public boolean hasProbe;
     public long probe;
     public long probationNs;
     public long hostTimeNs;
@@ -84,9 +83,7 @@ public final class PeerHeartbeats {
     PeerTable peers = node.protocol().peers();
     peers.onApplied(peer.nodeId, peer.incarnation, peer.applied, peer.committed);
     peers.onRules(peer.nodeId, peer.incarnation, peer.hotpairRules, peer.serviceRules);
-    if (peer.hasProbe) {
-      peers.onEcho(peer.nodeId, peer.incarnation, peer.probe, peer.probationNs);
-    }
+    peers.onEcho(peer.nodeId, peer.incarnation, peer.probe, peer.probationNs);
     if (peers.incarnation(peer.nodeId) == peer.incarnation && !peer.isObserver) {
       clocks.onHeard(peer.nodeId, peer.hostTimeNs);
     }

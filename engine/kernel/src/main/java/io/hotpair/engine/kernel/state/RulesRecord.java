@@ -3,7 +3,6 @@ package io.hotpair.engine.kernel.state;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
-import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.journal.sbe.RulesDecoder;
 import java.util.Objects;
@@ -18,8 +17,8 @@ public final class RulesRecord {
   private RulesRecord() {}
 
   /**
-   * Returns the bytes that follow the versions from {@link RulesFeature#SERVICES_MUST_MATCH} on. Of
-   * a long name they hold the end, where class names differ.
+   * Returns the bytes that follow the versions, from rules version 8 on. Of a long name they hold
+   * the end, where class names differ.
    */
   public static byte[] encodeName(@Nullable String serviceName) {
     String name = Objects.requireNonNullElse(serviceName, "");

@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.engine.kernel.model.RuleVersions;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,9 +74,15 @@ abstract class SessionFixture implements SessionListener {
   }
 
   void receiveOpened() {
-    UnsafeBuffer config = new UnsafeBuffer(new byte[2 * Integer.BYTES]);
+    receiveOpened(RuleVersions.OLDEST_LIVE);
+  }
+
+  void receiveOpened(int rules) {
+    UnsafeBuffer config = new UnsafeBuffer(new byte[5 * Integer.BYTES]);
     config.putInt(0, 16);
     config.putInt(Integer.BYTES, 64);
+    config.putInt(2 * Integer.BYTES, Integer.MAX_VALUE);
+    config.putInt(4 * Integer.BYTES, rules);
     receive(Reply.Kind.SESSION_OPENED, 0, config);
   }
 

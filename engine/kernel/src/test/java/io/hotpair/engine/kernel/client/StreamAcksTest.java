@@ -23,22 +23,15 @@ class StreamAcksTest {
               (proxy, method, arguments) -> sent.add(arguments[1] + " by " + arguments[2]));
 
   @Test
-  void shouldTakeChargeOnlyOfSeveralSessionsOnUpgradedNodes() {
-    acks.onSession(CLUSTER, DELAY_NS);
+  void shouldTakeChargeOnlyOfSeveralSessions() {
     acks.onSession(CLUSTER, DELAY_NS);
     assertFalse(acks.isInCharge());
-    acks.onSupported();
+    acks.onSession(CLUSTER, DELAY_NS);
     assertTrue(acks.isInCharge());
-
-    StreamAcks ofOne = new StreamAcks();
-    ofOne.onSupported();
-    ofOne.onSession(CLUSTER, DELAY_NS);
-    assertFalse(ofOne.isInCharge());
   }
 
   @Test
   void shouldStepBackForASessionThatWantsBothAnswers() {
-    acks.onSupported();
     acks.onSession(CLUSTER, 0);
     acks.onSession(CLUSTER, DELAY_NS);
     acks.onSession(CLUSTER, DELAY_NS);
@@ -47,7 +40,6 @@ class StreamAcksTest {
 
   @Test
   void shouldNotMixTheRecordsOfTwoClusters() {
-    acks.onSupported();
     acks.onSession(CLUSTER, DELAY_NS);
     acks.onSession(CLUSTER + 1, DELAY_NS);
     assertFalse(acks.isInCharge());
@@ -70,7 +62,6 @@ class StreamAcksTest {
 
   @Test
   void shouldStepBackWhileAnswersArriveOutOfOrder() {
-    acks.onSupported();
     acks.onSession(CLUSTER, DELAY_NS);
     acks.onSession(CLUSTER, DELAY_NS);
     acks.onAnswer(10, 4, 1, 0);
@@ -87,7 +78,6 @@ class StreamAcksTest {
 
   @Test
   void shouldStayInChargeIfOnlyTheSessionsArePolledOutOfOrder() {
-    acks.onSupported();
     acks.onSession(CLUSTER, DELAY_NS);
     acks.onSession(CLUSTER, DELAY_NS);
     acks.onAnswer(30, 3, 1, 0);

@@ -61,8 +61,8 @@ class BacklogTest {
   }
 
   private void query(long sessionId, long number, boolean isAgain) {
-    primary.hear(
-        ingress -> ingress.queries().onQuery(sessionId, number, 0, isAgain, OPERATION, 0, 0));
+    primary.hear(ingress ->
+        ingress.queries().onLocalQuery(sessionId, number, 0, isAgain, null, OPERATION, 0, 0));
   }
 
   private long count(String beginning) {

@@ -2,8 +2,6 @@ package io.hotpair.engine.kernel.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.hotpair.engine.kernel.model.RuleVersions;
-import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
 import java.util.ArrayList;
@@ -12,8 +10,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ForcedReporterTest {
-  private static final RuleVersions RULES =
-      new RuleVersions(RulesFeature.FSYNCS_OVERLAP.since(), 1);
   private static final long MS = 1_000_000;
 
   @ParameterizedTest
@@ -25,11 +21,11 @@ class ForcedReporterTest {
     PeerOutput output =
         Silent.except(PeerOutput.class, (name, any) -> reportedMs.add(rig.nowNs / MS));
     ForcedReporter reporter = new ForcedReporter(rig.protocol, output, durability);
-    reporter.onTick(RULES, 99 * MS); // it has no view yet
+    reporter.onTick(99 * MS); // it has no view yet
 
     rig.view(LogRig.view(1, 1, 1, LogRig.SELF, namedIncarnation, 1, 11));
     for (rig.nowNs = 100 * MS; rig.nowNs < 200 * MS; rig.nowNs += MS) {
-      reporter.onTick(RULES, rig.nowNs);
+      reporter.onTick(rig.nowNs);
     }
 
     assertEquals(expectedMs, reportedMs.toString());

@@ -57,6 +57,7 @@ public final class LonePrimary implements AutoCloseable {
   public static final long TURN_NS = 50_000;
   public static final long SECOND_ANSWER_NS = 2_000_000;
   public static final long INCARNATION = 1;
+  static final SkipRow NO_SKIPS = new SkipRow(0, 0, 0, 0, 0, 0, 0, 0);
 
   /** These stages are reported after their work, so the journal and the network add their time. */
   private static final Set<StageObserver.Stage> IN_BULK =
@@ -163,13 +164,7 @@ public final class LonePrimary implements AutoCloseable {
             SESSION_TIMEOUT_NS,
             durability,
             new PipelineSettings.Waits(50_000_000, 0, SECOND_ANSWER_NS, TURN_NS, 6 * TURN_NS));
-    journal =
-        ChronicleJournal.open(
-            new ChronicleJournal.Context()
-                .directory(directory)
-                .clusterName("test")
-                .nodeId(0)
-                .blockBytes(1 << 20));
+    journal = openJournal(directory);
     node =
         new Node(
             new NodeSettings(0, ProtocolSettings.DEFAULT.withoutSettling(), settings),
@@ -182,6 +177,15 @@ public final class LonePrimary implements AutoCloseable {
                 new NodeClocks(() -> hostNs += hostReadingNs, () -> nowNs += this.readingNs)),
             setup);
     node.onRegistered(INCARNATION);
+  }
+
+  static ChronicleJournal openJournal(Path directory) {
+    return ChronicleJournal.open(
+        new ChronicleJournal.Context()
+            .directory(directory)
+            .clusterName("test")
+            .nodeId(0)
+            .blockBytes(1 << 20));
   }
 
   /** Delivers the first view, in which this node is the primary. */
@@ -313,7 +317,7 @@ public final class LonePrimary implements AutoCloseable {
                 lastEpoch,
                 lastShared,
                 1,
-                SkipRow.ABSENT));
+                NO_SKIPS));
   }
 
   /** Delivers the other primary's EpochStart record. */

@@ -85,7 +85,8 @@ class QueryHandlerTest {
   }
 
   private static void ask(LonePrimary primary, long number, long atLeast) {
-    primary.hear(ingress -> ingress.queries().onQuery(5, number, atLeast, true, QUERY, 0, 3));
+    primary.hear(
+        ingress -> ingress.queries().onLocalQuery(5, number, atLeast, true, null, QUERY, 0, 3));
     primary.pass(LonePrimary.TURN_NS);
   }
 }

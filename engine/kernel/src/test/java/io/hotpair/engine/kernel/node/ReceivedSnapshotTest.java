@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.RuleVersions;
-import io.hotpair.engine.kernel.model.SkipRow;
 import io.hotpair.engine.kernel.model.StoredDigest;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
@@ -152,7 +151,7 @@ class ReceivedSnapshotTest {
       Member self = node.node.protocol().self();
       node.node
           .peerInbox()
-          .on(new PeerMessage.AlignReply(1, self, 2, 1, LAST, 1, LAST, 1, SkipRow.ABSENT));
+          .on(new PeerMessage.AlignReply(1, self, 2, 1, LAST, 1, LAST, 1, LonePrimary.NO_SKIPS));
       node.pass(4 * LonePrimary.TURN_NS);
       node.hearEpochStart();
       assertTrue(node.node.protocol().isAligned());
@@ -210,7 +209,7 @@ class ReceivedSnapshotTest {
       long own = node.kinds().size();
       node.node
           .peerInbox()
-          .on(new PeerMessage.AlignReply(1, self, 2, 1, own, 1, LAST, LAST, SkipRow.ABSENT));
+          .on(new PeerMessage.AlignReply(1, self, 2, 1, own, 1, LAST, LAST, LonePrimary.NO_SKIPS));
       node.node.peerInbox().onAck(1, 3, 2, LAST, LAST, 0);
       assertEquals(JoinProgress.Phase.AWAITING_SPACE, node.node.joinProgress().sample().phase());
 

@@ -1,10 +1,9 @@
 package io.hotpair.engine.kernel.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.hotpair.engine.kernel.model.Ballot;
 import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.model.Site;
 import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.Sites;
@@ -14,14 +13,18 @@ import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.FollowedRegister;
 import io.hotpair.engine.kernel.node.membership.StoredRegister;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.state.LossField;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
+import io.hotpair.journal.record.RecordWriter;
+import io.hotpair.journal.sbe.EpochStartEncoder;
 import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.journal.writer.ChronicleJournal;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.LongStream;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +36,6 @@ class ViewChangeTest implements StoredRegister.Store {
   private static final Member OTHER = new Member(1, 3);
   private static final List<Member> ALONE = List.of(SELF);
   private static final List<Member> BOTH = List.of(SELF, OTHER);
-  private static final long SPARE = Ballot.spareEpoch(Ballot.above(0, 0, 1));
 
   @TempDir private Path directory;
   private int fsyncs;
@@ -48,19 +50,26 @@ class ViewChangeTest implements StoredRegister.Store {
         directory, service, SnapshotTransfers.NONE, Durability.FORCED_WHEN_ALONE, setup, 0);
   }
 
-  /** Runs an epoch under the first rules, because the standby has reported no later ones. */
-  private void runWithOldRules(long epoch, int sessions) {
-    try (LonePrimary primary = open(new ScriptedService(), LossField.NONE, SiteState.STEADY)) {
-      primary.lead(epoch, BOTH);
-      LongStream.rangeClosed(1, sessions).forEach(primary::open);
-      primary.pass(LonePrimary.TURN_NS);
-      assertFalse(primary.kinds().contains(RecordKind.RULES));
+  /** Appends an epoch of an old release, whose journal never reaches the live rules. */
+  private void writeOldEpoch(long epoch, int timers) {
+    try (ChronicleJournal journal = LonePrimary.openJournal(directory)) {
+      UnsafeBuffer record = new UnsafeBuffer(new byte[256]);
+      RecordWriter writer = new RecordWriter();
+      for (int i = 0; i <= timers; i++) {
+        int length =
+            i == 0
+                ? writer.encode(
+                    record, 0, RecordKind.EPOCH_START, 0, epoch, EpochStartEncoder.BLOCK_LENGTH)
+                : writer.encode(record, 0, RecordKind.TIMER, 0, i, 0);
+        writer.stamp(epoch, journal.lastSequence() + 1, 1).seal();
+        journal.append(record, 0, length);
+      }
     }
   }
 
   /**
-   * Runs an epoch with the newest rules, and returns the losses that the service learns of. The
-   * replayed records still wait in the ring when the epoch is due.
+   * Runs an epoch, and returns the losses that the service learns of. The replayed records still
+   * wait in the ring when the epoch is due.
    */
   private List<String> run(long epoch, long lossEpoch) {
     ScriptedService service = new ScriptedService();
@@ -78,36 +87,59 @@ class ViewChangeTest implements StoredRegister.Store {
 
   @Test
   void shouldReportALossOnceInTheEpochThatReachesIt() {
-    runWithOldRules(1, 2);
-    assertEquals(List.of(), run(2, 2), "the old rules have no such report");
-
-    assertEquals(List.of("loss 3 after 5"), run(3, 3));
-    assertEquals(List.of("loss 3 after 5"), run(4, 3), "only the replay has it");
+    assertEquals(List.of(), run(1, LossField.NONE));
+    assertEquals(List.of("loss 3 after 2"), run(3, 3));
+    assertEquals(List.of("loss 3 after 2"), run(4, 3), "only the replay has it");
   }
 
+  /** The old journal has records in epoch 2, and only began epoch 4. */
   @ParameterizedTest
-  @CsvSource({"2, [loss 2 after 2]", "3, []"})
-  void shouldReportALossWithTheRulesOfAJournalThatHasOnlyEpochs(long lossEpoch, String losses) {
-    runWithOldRules(1, 0);
+  @CsvSource({
+    "0, []",
+    "1, []",
+    "2, []",
+    "3, [loss 3 after 5]",
+    "4, [loss 4 after 5]",
+    "5, [loss 5 after 5]",
+    "6, []"
+  })
+  void shouldReportWithTheRulesOnlyALossThatNoRecordHasFollowed(long lossEpoch, String losses) {
+    writeOldEpoch(2, 2);
+    writeOldEpoch(4, 0);
 
-    assertEquals(losses, run(2, lossEpoch).toString());
+    assertEquals(losses, run(5, lossEpoch).toString());
   }
 
   @Test
-  void shouldReportALossWithTheRulesOfAJournalThatWasRestoredWithOldRules() {
-    runWithOldRules(1, 2);
-    runWithOldRules(SPARE, 0);
+  void shouldEndOldRulesAtOnceAlthoughNoPeerHasReportedItsOwn() {
+    writeOldEpoch(1, 1);
+    try (LonePrimary primary = open(new ScriptedService(), LossField.NONE, SiteState.STEADY)) {
+      primary.lead(2, BOTH);
+      primary.open(5);
+      primary.pass(LonePrimary.TURN_NS);
 
-    assertEquals(List.of("loss " + (SPARE + 1) + " after 5"), run(SPARE + 1, SPARE + 1));
+      assertEquals(
+          "[EPOCH_START, TIMER, EPOCH_START, RULES, SESSION_OPEN]", primary.kinds().toString());
+      assertEquals(new RuleVersions(RuleVersions.OLDEST_LIVE, 1), primary.node.rulesInForce());
+    }
   }
 
+  /** The standby is silent, so nothing commits and no slot is freed. */
   @Test
-  void shouldNotRepeatTheRulesOfARestoredJournal() {
-    runWithOldRules(1, 2);
-    run(2, LossField.NONE);
-    run(SPARE, LossField.NONE);
+  void shouldFitTheEpochAndItsRulesIntoARingThatOldRecordsFill() {
+    int records = (int) new OperationRing(LonePrimary.RING_SIZE, 512).freeForRecords();
+    writeOldEpoch(1, records - 1);
+    try (LonePrimary primary = open(new ScriptedService(), LossField.NONE, SiteState.STEADY)) {
+      primary.lead(2, BOTH);
+      for (int i = 0; i < 10; i++) {
+        primary.pass(LonePrimary.TURN_NS);
+      }
 
-    assertEquals(List.of(), run(SPARE + 1, LossField.NONE));
+      assertEquals(0, primary.node.applied());
+      assertEquals(
+          List.of(RecordKind.EPOCH_START, RecordKind.RULES),
+          primary.kinds().stream().skip(records).toList());
+    }
   }
 
   @Test

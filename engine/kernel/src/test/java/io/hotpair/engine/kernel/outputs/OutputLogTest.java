@@ -14,6 +14,7 @@ import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.OutputRecord;
+import io.hotpair.journal.record.PackLayout;
 import io.hotpair.journal.segment.SegmentQueues;
 import io.hotpair.journal.segment.SegmentStore;
 import io.hotpair.journal.writer.ChronicleJournal;
@@ -74,6 +75,13 @@ class OutputLogTest {
     for (long number = from; number <= to; number++) {
       UnsafeBuffer record = OutputRecords.record(number, epoch, epoch);
       log.append(new OutputRecord().wrap(record, 0, record.capacity()));
+    }
+  }
+
+  /** Publishes outputs that fit no pack, so that each is stored at once. */
+  private void publishUnpacked(long from, long to) {
+    for (long number = from; number <= to; number++) {
+      log.append(OutputRecords.output(number, 3, 3, PackLayout.MAX_PAYLOAD_LENGTH + 1));
     }
   }
 
@@ -161,13 +169,13 @@ class OutputLogTest {
   @Test
   void shouldHideTheOutputsOfACallbackThatHasNotReturned() {
     make(1, 4, 3);
-    publish(5, 7, 3);
+    publishUnpacked(5, 7);
     assertEquals(7, journal.lastSequence());
     assertEquals(4, log.end());
 
     restart();
     make(1, 4, 3);
-    publish(5, 7, 3);
+    publishUnpacked(5, 7);
     assertEquals(4, log.end(), "the replay's callback may throw again");
     assertFalse(log.isFlushed());
   }
@@ -290,7 +298,7 @@ class OutputLogTest {
 
   @Test
   void shouldCountAPackedOutputOnlyOnceItIsInTheLog() {
-    log.isPacking(true);
+
     publish(1, 5, 3);
     assertFalse(log.isFlushed());
     assertEquals(0, log.end());

@@ -21,7 +21,7 @@ public final class OutputRecords {
     return record(number, epoch, previousEpoch, Long.BYTES);
   }
 
-  private static UnsafeBuffer record(long number, long epoch, long previousEpoch, int length) {
+  static UnsafeBuffer record(long number, long epoch, long previousEpoch, int length) {
     UnsafeBuffer buffer =
         new UnsafeBuffer(new byte[RecordLayout.recordLength(OutputEncoder.BLOCK_LENGTH + length)]);
     RecordWriter writer = new RecordWriter();

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
-import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ReplicatedService;
@@ -181,7 +180,7 @@ class ServiceBuffersTest {
 
   @Test
   void shouldShowAQueryAmongZerosAndClearItsAnswer() {
-    start(RulesFeature.BUFFERS_ARE_CLEAN.since() - 1);
+    start(7);
     ServiceBuffer result = ServiceBuffer.forAnswers(error -> {});
     service.script =
         (query, answer) -> {

@@ -16,7 +16,7 @@ class BadLinkTest {
 
   @BeforeEach
   void start() {
-    cluster.nodes.forEach(node -> node.receivedBytes = 0);
+    cluster.nodes.forEach(node -> node.bytesPerBeat = 0);
     cluster.makeAllHot();
     primary.committed = primary.held;
   }

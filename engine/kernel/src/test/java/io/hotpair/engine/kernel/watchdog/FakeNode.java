@@ -19,7 +19,11 @@ public final class FakeNode {
   long held;
   long watchdogSilentNs;
   long committed;
-  int receivedBytes = -1;
+  int receivedBytes;
+
+  /** How much {@link #receivedBytes} grows with each heartbeat. A busy link is not a bad one. */
+  int bytesPerBeat = 1 << 20;
+
   long applied;
   long beatAtNs;
   long beats;
@@ -72,6 +76,7 @@ public final class FakeNode {
     } else if (view.version() > 0) {
       role = NodeRole.CATCHING_UP;
     }
+    receivedBytes = (receivedBytes + bytesPerBeat) & Integer.MAX_VALUE;
     return report
         .from(id, role, incarnation)
         .beat(++beats, nowNs)

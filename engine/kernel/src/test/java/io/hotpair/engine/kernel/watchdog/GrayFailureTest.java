@@ -105,7 +105,7 @@ class GrayFailureTest {
 
     assertEquals(isReceived, three.view().incarnationOf(1) != 0);
     assertEquals(isReceived ? 3 : 2, three.view().members().size());
-    assertEquals(!isReceived, three.hasEvent("stuck 1 ACK"), three.events.toString());
+    assertEquals(!isReceived, three.hasEvent("stuck 1 LINK"), three.events.toString());
   }
 
   @Test

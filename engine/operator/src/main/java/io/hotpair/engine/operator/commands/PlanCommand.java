@@ -9,6 +9,7 @@ import io.hotpair.engine.operator.plan.Machine;
 import io.hotpair.engine.operator.plan.Plan;
 import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -189,6 +190,8 @@ public final class PlanCommand extends Subcommand {
               + e.getMessage()
               + ". Give a file that 'hotpair drill --json' wrote",
           e);
+    } catch (CharacterCodingException e) {
+      throw new CommandException("--drill " + drill + " is not in UTF-8: save it as UTF-8", e);
     } catch (IOException e) {
       throw new CommandException("--drill " + drill + " cannot be read: " + e, e);
     }

@@ -1,6 +1,6 @@
 package io.hotpair.engine.operator.inspect;
 
-import io.hotpair.engine.internal.text.TextEncoding;
+import io.hotpair.engine.internal.text.VisibleText;
 import io.hotpair.engine.process.loading.ServiceKind;
 import io.hotpair.engine.session.SessionName;
 import java.io.IOException;
@@ -79,7 +79,7 @@ final class AuditCommand extends Tool.OfNode {
     }
     if (format != AuditRow.Format.TEXT) { // these formats go to a file, which may remain unread
       for (String warning : trail.warnings()) {
-        printError(spec.qualifiedName() + ": WARNING: " + TextEncoding.visible(warning));
+        printError(spec.qualifiedName() + ": WARNING: " + VisibleText.of(warning));
       }
     }
     return trail.verdict().exitCode;

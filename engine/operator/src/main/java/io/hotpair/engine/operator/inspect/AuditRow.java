@@ -2,7 +2,7 @@ package io.hotpair.engine.operator.inspect;
 
 import static java.util.stream.Collectors.joining;
 
-import io.hotpair.engine.internal.text.TextEncoding;
+import io.hotpair.engine.internal.text.VisibleText;
 import io.hotpair.engine.report.Json;
 import java.util.EnumMap;
 import java.util.Map;
@@ -70,7 +70,7 @@ final class AuditRow {
       case SESSION, OWNER, STREAM -> " " + column.key + " " + value;
       case CLIENT_KEY -> new Sender("", value).suffix();
       case NUMBER -> " #" + value;
-      case NOTE -> ": " + TextEncoding.visible(value);
+      case NOTE -> ": " + VisibleText.of(value);
       case SESSION_NAME, HEX -> "";
     };
   }

@@ -37,7 +37,7 @@ class SnapshotReplayTest {
   }
 
   private ReplayStart newest(long toSequence) {
-    return ReplayStart.newest(directory, toSequence, Long.MAX_VALUE).orElseThrow();
+    return ReplayStart.newest(directory, null, toSequence, Long.MAX_VALUE).orElseThrow();
   }
 
   @Test
@@ -50,7 +50,7 @@ class SnapshotReplayTest {
         take(node.snapshotter(), 2_500);
         long whole = digest(context(node));
         for (long to : new long[] {Long.MAX_VALUE, 2_499}) {
-          ReplayStart from = ReplayStart.newest(own, to, Long.MAX_VALUE).orElseThrow();
+          ReplayStart from = ReplayStart.newest(own, null, to, Long.MAX_VALUE).orElseThrow();
           assertEquals(to == Long.MAX_VALUE ? 2_500 : 1_234, from.sequence());
           List<Long> told = new ArrayList<>();
           JournalReplay.Context context =
@@ -91,8 +91,8 @@ class SnapshotReplayTest {
       Files.write(newer, bytes);
       assertEquals(500, newest(Long.MAX_VALUE).sequence());
       long momentNs = newest(Long.MAX_VALUE).timestampNs();
-      assertTrue(ReplayStart.newest(directory, 499, Long.MAX_VALUE).isEmpty());
-      assertTrue(ReplayStart.newest(directory, Long.MAX_VALUE, momentNs - 1).isEmpty());
+      assertTrue(ReplayStart.newest(directory, null, 499, Long.MAX_VALUE).isEmpty());
+      assertTrue(ReplayStart.newest(directory, null, Long.MAX_VALUE, momentNs - 1).isEmpty());
     }
   }
 

@@ -56,7 +56,7 @@ class KeyCommandTest {
     assertOneLine(key("--add"), "1", "has 0 keys");
     assertEquals(0, Files.size(file));
     Files.write(file, new byte[] {-1, -2});
-    assertOneLine(key(), "1", "not text");
+    assertOneLine(key(), "1", "not UTF-8 text");
     Files.delete(file);
     Files.createDirectory(file);
     assertOneLine(key(), "1", "is a directory");

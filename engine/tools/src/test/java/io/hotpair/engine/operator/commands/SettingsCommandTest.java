@@ -6,8 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.cli.CommandRun;
 import io.hotpair.engine.config.Setting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class SettingsCommandTest {
 
@@ -40,9 +44,9 @@ class SettingsCommandTest {
   }
 
   @Test
-  void shouldReportOnceWhatHasNoEffect() {
-    CommandRun run =
-        CommandRun.of("status", "--set", "hotpair.slice.us=0", "--set", "hotpair.dir=/none");
-    assertEquals(1, run.err().split("hotpair.slice.us has no effect: ", -1).length - 1, run.err());
+  void shouldReportARepeatedKeyOnce(@TempDir Path directory) throws IOException {
+    Path file = Files.writeString(directory.resolve("a"), "hotpair.dir=/old\nhotpair.dir=/none");
+    CommandRun run = CommandRun.of("status", "--config", file.toString());
+    assertEquals(1, run.err().split("hotpair.dir more than once", -1).length - 1, run.err());
   }
 }

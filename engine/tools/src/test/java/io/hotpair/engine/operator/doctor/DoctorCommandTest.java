@@ -67,10 +67,10 @@ class DoctorCommandTest {
   @Test
   void shouldReportAllInvalidValuesAtOnce() {
     CommandRun run =
-        doctor("--set=hotpair.mtu=1500", "--set=hotpair.idle=x", "--set=hotpair.slice.us=1");
+        doctor("--set=hotpair.mtu=1500", "--set=hotpair.idle=x", "--set=hotpair.nodes=0=a 1=b");
     assertLine(run, "FAIL", "hotpair.mtu");
     assertLine(run, "FAIL", "hotpair.idle");
-    assertLine(run, "WARN", "hotpair.slice.us has no effect");
+    assertLine(run, "WARN", "Is a comma missing?");
   }
 
   @ParameterizedTest

@@ -13,10 +13,7 @@ final class TransferWindow {
   static final long MIN_TIMEOUT_NS = 20_000_000;
   private static final long MAX_BACKOFF_NS = 1_000_000_000;
 
-  /**
-   * Below this round trip, overlapping gains little. A primary of wire version 5 would also skip
-   * what it has not sent yet of the earlier range.
-   */
+  /** Below this round trip, overlapping gains little. */
   private static final long DISTANT_NS = 5_000_000;
 
   private static final int REQUESTS_IN_WINDOW = 8;

@@ -21,7 +21,7 @@ record LinkStop(Cause cause, long shared, long resumeAfter, String reason) {
     OUTPUT_TOO_LONG,
     /** The source's nodes disagree. A new subscription would not see that again. */
     SOURCE_DIVERGED,
-    /** Any other refusal. A source of wire version 7 also reports a different history this way. */
+    /** Any other refusal. */
     REFUSED
   }
 

@@ -170,7 +170,7 @@ public final class OperationRing {
    *
    * <p>A few slots are held in reserve. A node that has not learned of a member's failure keeps
    * accepting records that cannot commit. If that node is then promoted, it needs a slot for its
-   * EpochStart record, or nothing will ever commit.
+   * EpochStart record, and perhaps one for a RULES record (V1), or nothing will ever commit.
    */
   public long freeForRecords() {
     return Math.max(0, ring.remainingCapacity() - keptFreeOfRecords - requests.reserved());
@@ -178,7 +178,12 @@ public final class OperationRing {
 
   /** Returns whether even the reserved slots are in use. */
   public boolean isFull() {
-    return !ring.hasAvailableCapacity(1);
+    return !hasFree(1);
+  }
+
+  /** Returns whether that many slots are free, including the reserved ones. */
+  boolean hasFree(int count) {
+    return ring.hasAvailableCapacity(count);
   }
 
   /** Claims any free slot, including a reserved one. Returns its position, or {@link #FULL}. */

@@ -93,6 +93,11 @@ public final class WireRule {
     WireVersions own = request.wire();
     String name = ProcessIds.name(request.nodeId()) + " (" + request.storage().label() + ")";
     String objection = own.objection(name, version());
+    if (objection == null && own.newest() < roster.wire().oldest()) {
+      // Such a build is two releases behind, but its frames look like those of the last (V1).
+      int needed = Math.max(version(), roster.wire().oldest());
+      objection = RejectionTexts.noCommonWire(request, roster.speakerId(), roster.wire(), needed);
+    }
     for (int id = 0; id < ProcessIds.LIMIT && objection == null; id++) {
       Supported other = supported[id];
       boolean isThere = id != request.nodeId() && isHeard(id, nowNs) && other.oldest <= version();

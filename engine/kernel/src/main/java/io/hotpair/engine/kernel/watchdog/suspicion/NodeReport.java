@@ -27,7 +27,7 @@ public final class NodeReport {
   private long forced;
   private long ownVersion;
   private long watchdogSilentNs;
-  private int receivedBytes = -1;
+  private int receivedBytes;
   private Timeline timeline = Timeline.ROOT;
   private int peerCount;
   private int[] peerIds = new int[8];

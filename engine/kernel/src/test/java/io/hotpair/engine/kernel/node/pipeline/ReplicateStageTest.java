@@ -12,8 +12,6 @@ import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class ReplicateStageTest {
   private static final UnsafeBuffer OPERATION = ScriptedService.operation(8, 0);
@@ -48,21 +46,12 @@ class ReplicateStageTest {
     }
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = ';',
-      value = {"6; []", "7; [3, 2]"})
-  void shouldBatchTheOperationsBetweenOtherRecordsFromRulesVersion7(int rules, String batches) {
+  @Test
+  void shouldBatchTheOperationsBetweenOtherRecords() {
     Member other = new Member(1, 3);
     List<Member> members = List.of(new Member(0, LonePrimary.INCARNATION), other);
     try (LonePrimary primary =
         new LonePrimary(directory, new ScriptedService(), SnapshotTransfers.NONE, members)) {
-      primary.node.protocol().peers().expect(List.of(0, 1));
-      for (int i = 0; i < 10; i++) {
-        primary.hear(other, rules);
-        primary.pass(4 * LonePrimary.TURN_NS);
-      }
-      assertEquals(rules, primary.node.rulesInForce().hotpair());
 
       primary.open(5);
       for (int n = 1; n <= 3; n++) {
@@ -73,7 +62,7 @@ class ReplicateStageTest {
       primary.offer(5, 4, OPERATION);
       primary.pass(LonePrimary.TURN_NS);
 
-      assertEquals(batches, primary.batches.toString());
+      assertEquals(List.of(3, 2), primary.batches);
       assertEquals(LongStream.rangeClosed(1, 9).boxed().toList(), primary.live);
     }
   }

@@ -30,12 +30,12 @@ class RunsInTheRingTest {
     long free = ring.freeForClients();
     Offers offers = ClientBatch.of(SESSION, 1, SIZE);
 
-    assertTrue(publisher.operations(offers, Integer.MAX_VALUE));
+    assertTrue(publisher.operations(offers));
 
     assertSame(ring.slot(0), ring.slot(free - 1));
     assertEquals(free, ring.slot(0).count());
     assertEquals(free + 1, offers.clientSequence());
-    assertFalse(publisher.operations(offers, Integer.MAX_VALUE));
+    assertFalse(publisher.operations(offers));
   }
 
   @Test
@@ -43,7 +43,7 @@ class RunsInTheRingTest {
     Offers offers = ClientBatch.ofLengths(SESSION, 1, 0, 253, 254, 253, 8);
     List<Integer> counts = new ArrayList<>();
     while (!offers.isEmpty()) {
-      publisher.operations(offers, Integer.MAX_VALUE);
+      publisher.operations(offers);
       counts.add(ring.slot(ring.lastPublished()).count());
     }
     assertEquals(List.of(2, 1, 2), counts);
@@ -52,7 +52,7 @@ class RunsInTheRingTest {
   @Test
   void shouldFindEachOperationOfARunThatAwaitsItsAnswer() {
     WaitingRequests waiting = new WaitingRequests(ring);
-    publisher.operations(ClientBatch.of(SESSION, 1, 9), Integer.MAX_VALUE);
+    publisher.operations(ClientBatch.of(SESSION, 1, 9));
     ring.applied().set(1);
     ring.slot(0).keepOnly(5);
 
@@ -68,7 +68,7 @@ class RunsInTheRingTest {
   void shouldFindOnlyAnEqualNameRequestThatAwaitsItsReply() {
     WaitingRequests waiting = new WaitingRequests(ring);
     NameRequest request = new NameRequest(NameAction.OPEN, "desk", 0, SESSION, 0);
-    publisher.operations(ClientBatch.of(SESSION + 1, 1, 3), Integer.MAX_VALUE);
+    publisher.operations(ClientBatch.of(SESSION + 1, 1, 3));
     publisher.sessionName(SESSION, request);
 
     assertTrue(waiting.hasName(SESSION, request));
@@ -100,9 +100,7 @@ class RunsInTheRingTest {
     RunCursor record = new RunCursor();
     long position = 0;
     while (position < lengths.length) {
-      while (!offers.isEmpty()
-          && ring.freeForRecords() > 0
-          && publisher.operations(offers, Integer.MAX_VALUE)) {
+      while (!offers.isEmpty() && ring.freeForRecords() > 0 && publisher.operations(offers)) {
         assertEquals(offers.clientSequence() - 1, ring.lastPublished());
       }
       while (ring.lastPublished() >= position) {

@@ -45,6 +45,7 @@ public enum Situation {
   FORCED_PROMOTION("an operator promotes a stale node"),
   HISTORY_KEPT("an operator keeps the history of a side that is serving"),
   LOSS_REPORTED("the service learns that history may be lost"),
+  OLD_RULES_ENDED("a primary raises the rules of an earlier release's journal"),
   LINK_STOPPED("a link stops"),
   LINK_CONFIRMS_LESS("a link confirms fewer outputs than its source has released"),
   LINK_MOVED("an operator moves a link"),

@@ -2,7 +2,6 @@ package io.hotpair.engine.lab.simulator.bugs;
 
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.ProcessRegistration;
-import io.hotpair.engine.kernel.model.SkipRow;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.state.NameRequest;
@@ -293,7 +292,7 @@ final class NodeBugs {
                   reply.askedEpoch(),
                   Math.min(reply.askedSequence(), node.journal().lastSequence()),
                   reply.firstSequence(),
-                  SkipRow.ABSENT));
+                  reply.skips()));
     }
   }
 
@@ -317,7 +316,7 @@ final class NodeBugs {
                   node.journal().epochs().floorEpoch(reply.prefixEpoch()),
                   reply.prefixEnd(),
                   reply.firstSequence(),
-                  SkipRow.ABSENT));
+                  reply.skips()));
     }
   }
 

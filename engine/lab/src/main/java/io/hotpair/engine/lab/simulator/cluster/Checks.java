@@ -46,6 +46,7 @@ public final class Checks {
   private final ReadinessCheck readiness;
   private final TimerChecks timers;
   private final LossChecks losses;
+  private final OldJournal oldJournal;
   private final long[] checkedCommitted;
   private final long[] checkedApplied;
   private final Long2LongHashMap sequencerOf = new Long2LongHashMap(NOBODY);
@@ -71,8 +72,13 @@ public final class Checks {
     timers = new TimerChecks(sim.parameters().sizes().pipeline().ringSize());
     readiness = new ReadinessCheck(sim);
     losses = new LossChecks(sim);
+    oldJournal = new OldJournal(sim);
     checkedCommitted = new long[sim.endpoints().endOfProcesses()];
     checkedApplied = new long[sim.endpoints().endOfProcesses()];
+  }
+
+  OldJournal oldJournal() {
+    return oldJournal;
   }
 
   void onStart(SimNode node) {
@@ -277,6 +283,7 @@ public final class Checks {
         sim.history().checkCloseReason(node.name(), node.disk().bytes(sequence));
         timers.onCommitted(node.disk().bytes(sequence));
         losses.onCommitted(node.disk().bytes(sequence));
+        oldJournal.onCommitted(node.disk().bytes(sequence));
         sim.closedSessions().onCommitted(node.disk().bytes(sequence));
       }
       if (isNew && link != null) {

@@ -20,7 +20,7 @@ final class LossChecks {
   /** The epochs from before the latest loss. Their uncommitted records can still commit. */
   private final Set<Long> earlierEpochs = new HashSet<>();
 
-  /** The sequence of the history's first RULES record. */
+  /** The sequence of the history's first RULES record, apart from an {@link OldJournal}'s. */
   private long firstRules = Long.MAX_VALUE;
 
   private boolean isReportDue;
@@ -42,6 +42,9 @@ final class LossChecks {
   /** Takes the next record of the history. */
   void onCommitted(byte[] bytes) {
     RecordFlyweight record = decode(bytes);
+    if (OldJournal.has(record)) {
+      return;
+    }
     boolean hasRules = record.sequence() > firstRules;
     if (!hasRules) {
       firstRules = record.kind() == RecordKind.RULES ? record.sequence() : Long.MAX_VALUE;

@@ -12,6 +12,7 @@ import io.hotpair.engine.lab.simulator.storage.SimFileAccess;
 import io.hotpair.engine.lab.simulator.storage.SimFiles;
 import io.hotpair.engine.lab.simulator.storage.SimJournal;
 import io.hotpair.journal.directory.SetAside;
+import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.writer.SegmentedJournal;
 import java.nio.file.Path;
 import java.util.List;
@@ -209,6 +210,11 @@ final class SimStorage implements StoragePort {
   }
 
   private final class OfJournal extends OfNode {
+    @Override
+    public RecordFlyweight stored(RecordFlyweight record) {
+      return sim.checks().oldJournal().stored(node, record);
+    }
+
     @Override
     public boolean isForcedAtOpening() {
       return !sim.injector().injects(InjectedBug.FORGET_TO_FORCE_WHAT_WAS_FOUND);

@@ -84,6 +84,7 @@ public final class RunParameters {
   private final Deployment deployment;
   private final Sizes sizes;
   private final Intervals intervals;
+  private final boolean hasOldJournal;
 
   /**
    * The latency of messages, and how often a message is lost, duplicated or delayed by
@@ -198,6 +199,12 @@ public final class RunParameters {
             || (stress == null && durability == Durability.FORCED && random.happens(0.3));
     mappedId = isMixed ? random.below(nodes) : -1;
     intervals = stress == null ? Intervals.draw(random) : Intervals.USUAL;
+    hasOldJournal = stress == null && has(Fault.CRASH_INSIDE) && random.happens(0.5);
+  }
+
+  /** Returns whether an earlier release creates the cluster, and then crashes. */
+  public boolean hasOldJournal() {
+    return hasOldJournal;
   }
 
   /** The last two nodes and the last watchdog are in the second site. */
