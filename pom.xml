@@ -38,6 +38,9 @@
     <!-- Users' services get this version. Agrona 2.7 sorts buffers in another order, so a service
          could diverge during an upgrade, or replay its journal with other results. -->
     <agrona.version>2.4.1</agrona.version>
+    <!-- The benchmarks' peer, which has its own class path. aeron-cluster 1.54.4 could not be resolved. -->
+    <aeron-cluster.version>1.51.0</aeron-cluster.version>
+    <aeron-cluster.agrona.version>2.4.1</aeron-cluster.agrona.version>
     <sbe.version>1.38.1</sbe.version>
     <disruptor.version>4.0.0</disruptor.version>
     <chronicle-queue.version>2026.4</chronicle-queue.version>
@@ -165,7 +168,7 @@
       <dependency>
         <groupId>io.aeron</groupId>
         <artifactId>aeron-cluster</artifactId>
-        <version>${aeron.version}</version>
+        <version>${aeron-cluster.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.ratis</groupId>

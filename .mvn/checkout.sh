@@ -63,6 +63,7 @@ provide() {
     next=$(mktemp -d "$copy-XXXXXX")
     chmod 755 "$next"
     cp -p "$target"/hotpair-*.jar "$target"/lib/*.jar "$target/$stamp" "$next"
+    [ "$module" != benchmarks ] || cp -pR "$target/aeron-cluster" "$next"
     ln -s "$next" "$next/current"
     mv -T "$next/current" "$copy"
     for old in "$copy"-??????; do

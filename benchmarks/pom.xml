@@ -34,6 +34,15 @@
     <dependency>
       <groupId>io.aeron</groupId>
       <artifactId>aeron-cluster</artifactId>
+      <!-- It runs with the jars of the execution copy-aeron-cluster. -->
+      <scope>provided</scope>
+      <exclusions>
+        <!-- Its older version would replace Hotpair's. -->
+        <exclusion>
+          <groupId>io.aeron</groupId>
+          <artifactId>aeron-annotations</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>
@@ -93,6 +102,47 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <!-- Aeron Cluster needs the Aeron and Agrona of its own release. PeerLibraries finds them.
+               The names have no version, so that no jar of an earlier build can remain. -->
+          <execution>
+            <id>copy-aeron-cluster</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/aeron-cluster</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>io.aeron</groupId>
+                  <artifactId>aeron-cluster</artifactId>
+                  <version>${aeron-cluster.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.aeron</groupId>
+                  <artifactId>aeron-archive</artifactId>
+                  <version>${aeron-cluster.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.aeron</groupId>
+                  <artifactId>aeron-driver</artifactId>
+                  <version>${aeron-cluster.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.aeron</groupId>
+                  <artifactId>aeron-client</artifactId>
+                  <version>${aeron-cluster.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.agrona</groupId>
+                  <artifactId>agrona</artifactId>
+                  <version>${aeron-cluster.agrona.version}</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
           <execution>
             <id>unpack-licenses</id>
             <phase>package</phase>

@@ -39,6 +39,12 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
+    <fileSet>
+      <directory>${project.build.directory}/aeron-cluster</directory>
+      <outputDirectory>lib/aeron-cluster</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
     <!-- For the libraries whose jars lack their licence. BenchmarksArchiveIT names any that are missing. -->
     <fileSet>
       <directory>../engine/dist/src/main/licenses</directory>

@@ -1,5 +1,6 @@
 package io.hotpair.benchmarks.remote;
 
+import io.hotpair.benchmarks.system.PeerLibraries;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.loading.ServiceJars;
 import java.io.File;
@@ -22,10 +23,13 @@ public final class Payload {
   private final Map<String, Path> forClient = new LinkedHashMap<>();
   private final String classPath;
 
-  /** Starts with this process's class path. */
+  /** Starts with this process's class path, and the jars of Aeron Cluster. */
   public Payload() {
     String[] entries = System.getProperty("java.class.path").split(File.pathSeparator, -1);
     classPath = addJars("lib", Stream.of(entries).map(Path::of).filter(Files::exists).toList());
+    for (Path jar : PeerLibraries.jars()) {
+      forAll.put("lib/" + PeerLibraries.DIRECTORY + "/" + jar.getFileName(), jar);
+    }
   }
 
   /** Adds the jars of a user's service, and returns their class path on the hosts. */

@@ -7,9 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.agrona.CloseHelper;
 
 /**
  * A three-node Aeron Cluster, configured as in Aeron's samples. Each node is one process with a
@@ -44,8 +42,7 @@ public record AeronClusterSystem(
   @Override
   public Map<String, String> settings() {
     Map<String, String> shown = new LinkedHashMap<>();
-    shown.put(
-        "version", io.aeron.cluster.ConsensusModule.class.getPackage().getImplementationVersion());
+    shown.put("version", PeerLibraries.clients().version());
     shown.put("processes", "3 nodes, client");
     shown.put("cores", cores.toString());
     shown.put("jvm", PeerJava.options());
@@ -69,14 +66,18 @@ public record AeronClusterSystem(
     List<String> addresses =
         IntStream.range(0, RaftProcesses.NODES).mapToObj(Site::nameOf).map(hosts::address).toList();
     AeronClusterPorts ports = new AeronClusterPorts(addresses, hosts.portBase());
-    String client = hosts.address(Testbed.CLIENT);
-    Function<LoadTarget.AnswerSink, AeronClusterTarget> connector =
-        sink -> new AeronClusterTarget(ports, client, scratch.memory(), mtuLength, sink);
+    var setup =
+        new PeerClients.Setup(
+            addresses, ports.base(), hosts.address(Testbed.CLIENT), scratch.memory(), mtuLength);
+    PeerClients clients = PeerLibraries.clients();
     RaftProcesses cluster =
-        new RaftProcesses(scratch, nodeId -> command(nodeId, ports, scratch), connector::apply) {
+        new RaftProcesses(
+            scratch,
+            nodeId -> command(nodeId, ports, scratch),
+            sink -> clients.connect(setup, sink, null)) {
           @Override
           public LoadTarget connect(LoadTarget.AnswerSink sink, Recipients recipients) {
-            return connectWithSubscriber(connector, sink, recipients);
+            return clients.connect(setup, sink, recipients);
           }
         };
     cluster.launch();
@@ -106,22 +107,5 @@ public record AeronClusterSystem(
             given.busy(busyThreads),
             tuning.log().name()));
     return command;
-  }
-
-  private static LoadTarget connectWithSubscriber(
-      Function<LoadTarget.AnswerSink, AeronClusterTarget> connector,
-      LoadTarget.AnswerSink sink,
-      Recipients recipients) {
-    AeronClusterTarget client = connector.apply(sink);
-    AeronClusterTarget subscriber = null;
-    try {
-      client.subscribe(AeronClusterService.AS_OWNER, recipients);
-      subscriber = connector.apply(sink);
-      subscriber.subscribe(AeronClusterService.AS_SUBSCRIBER, recipients);
-      return new SubscribedTarget(client, subscriber, subscriber::poll);
-    } catch (RuntimeException e) {
-      CloseHelper.quietCloseAll(subscriber, client);
-      throw e;
-    }
   }
 }

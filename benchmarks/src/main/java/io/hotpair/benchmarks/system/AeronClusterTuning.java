@@ -119,13 +119,12 @@ public record AeronClusterTuning(Idle idle, Threads threads, boolean isFsyncing,
    * receiver window are as large as Hotpair's, because Aeron's defaults limit throughput.
    */
   static MediaDriver.Context driver(int mtuLength) {
-    MediaDriver.Context hotpair = DriverSettings.apply(new MediaDriver.Context());
     return new MediaDriver.Context()
         .mtuLength(mtuLength)
         .ipcMtuLength(mtuLength)
-        .socketRcvbufLength(hotpair.socketRcvbufLength())
-        .socketSndbufLength(hotpair.socketSndbufLength())
-        .initialWindowLength(hotpair.initialWindowLength())
+        .socketRcvbufLength(DriverSettings.receiveBufferLength())
+        .socketSndbufLength(DriverSettings.sendBufferLength())
+        .initialWindowLength(DriverSettings.receiverWindowLength())
         .termBufferSparseFile(true)
         .dirDeleteOnStart(true);
   }

@@ -13,15 +13,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 
 /**
- * Runs another build's clients in this process. Hotpair and Aeron come from that build's jars, so
- * the JIT compiler also treats them separately. The code that drives the clients is this build's.
+ * Runs the clients of another build, or of Aeron Cluster, in this process. Hotpair, Aeron and
+ * Agrona come from the given jars, so the JIT compiler also treats them separately. The code that
+ * drives the clients is this build's.
  */
 final class BuildLoader extends URLClassLoader {
   private static final List<String> SHARED =
       Stream.of(
               Clients.class,
+              PeerClients.class,
+              PeerClients.Setup.class,
+              DirectBuffer.class,
+              MutableDirectBuffer.class,
               LoadTarget.class,
               LoadTarget.AnswerSink.class,
               Recipients.class,
@@ -31,7 +38,7 @@ final class BuildLoader extends URLClassLoader {
 
   private static final List<String> OF_THIS_BUILD =
       List.of("io.hotpair.benchmarks.", HotpairTarget.class.getPackageName() + ".");
-  private static final List<String> ISOLATED = List.of("io.hotpair.", "io.aeron.");
+  private static final List<String> ISOLATED = List.of("io.hotpair.", "io.aeron.", "org.agrona.");
 
   BuildLoader(List<Path> jars) {
     super(
@@ -67,12 +74,16 @@ final class BuildLoader extends URLClassLoader {
 
   private LoadTarget connect(Function<Clients, LoadTarget> connector) {
     try {
-      Class<?> clients = loadClass(HotpairClients.class.getName());
-      return connector.apply(clients.asSubclass(Clients.class).getConstructor().newInstance());
+      return connector.apply(create(HotpairClients.class, Clients.class));
     } catch (ReflectiveOperationException | LinkageError e) { // classes link at their first use
       throw new CommandException(
           "the other build's client cannot run here: " + e + ". Name a newer build", e);
     }
+  }
+
+  /** Returns an instance of this loader's copy of a class. */
+  <T> T create(Class<? extends T> own, Class<T> shared) throws ReflectiveOperationException {
+    return loadClass(own.getName()).asSubclass(shared).getConstructor().newInstance();
   }
 
   @Override

@@ -47,7 +47,7 @@ public final class Builds {
         .map(Builds::jarsIn);
   }
 
-  private static List<Path> jarsIn(Path lib) {
+  static List<Path> jarsIn(Path lib) {
     try (Stream<Path> files = Files.list(lib)) {
       return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
     } catch (IOException e) {

@@ -1,8 +1,12 @@
 package io.hotpair.benchmarks.system;
 
+import static java.util.stream.Collectors.joining;
+
 import io.hotpair.engine.JvmOptions;
 import io.hotpair.engine.lab.harness.Collector;
 import io.hotpair.engine.lab.harness.JavaCommand;
+import java.io.File;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -36,7 +40,9 @@ final class PeerJava {
     if (HugePages.isHeap()) {
       command.add(HugePages.OF_HEAP);
     }
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass.getName()));
+    String classPath =
+        PeerLibraries.classPath().stream().map(Path::toString).collect(joining(File.pathSeparator));
+    command.addAll(List.of("-cp", classPath, mainClass.getName()));
     Stream.of(arguments).map(String::valueOf).forEach(command::add);
     return command;
   }

@@ -44,7 +44,7 @@ prepare() {
   trap clean EXIT
   trap 'exit 1' HUP INT TERM PIPE
   memory=$(mktemp -d /dev/shm/hotpair-bench-XXXXXXXXXX) || fail "Make /dev/shm writable for this user"
-  { cd "$root" && mkdir lib input tmp && ln -s "$memory" memory; } || exit 1
+  { cd "$root" && mkdir lib lib/aeron-cluster input tmp && ln -s "$memory" memory; } || exit 1
   export XDG_CACHE_HOME="$root" # JNA unpacks its library there
 }
 

@@ -36,7 +36,8 @@ class BenchmarksArchiveIT {
     Path archive = BenchmarksArchive.unpackInto(directory);
     JsonNode libraries =
         BenchResult.JSON.readTree(archive.resolve("bom.json").toFile()).get("components");
-    assertEquals(TestFiles.list(archive.resolve("lib")).count(), libraries.size() + 1);
+    long jars = TestFiles.list(archive.resolve("lib")).filter(Files::isRegularFile).count();
+    assertEquals(jars, libraries.size() + 1);
     for (JsonNode each : libraries) {
       String name = each.get("name").asString() + "-" + each.get("version").asString();
       Path texts = archive.resolve("licenses").resolve(name + "-jar");

@@ -15,11 +15,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 final class BuildLoaderTest {
   @Test
-  void shouldTakeHotpairAndAeronFromTheOtherBuild() throws ClassNotFoundException, IOException {
+  void shouldTakeHotpairAeronAndAgronaFromTheOtherBuild()
+      throws ClassNotFoundException, IOException {
     List<Path> jars =
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
             .filter(entry -> !entry.isEmpty())
@@ -30,6 +33,8 @@ final class BuildLoaderTest {
 
       assertNotSame(Settings.class, other.loadClass(Settings.class.getName()));
       assertNotSame(Aeron.class, other.loadClass(Aeron.class.getName()));
+      assertNotSame(UnsafeBuffer.class, other.loadClass(UnsafeBuffer.class.getName()));
+      assertSame(DirectBuffer.class, other.loadClass(DirectBuffer.class.getName()));
       assertSame(LoadTarget.class, other.loadClass(LoadTarget.class.getName()));
     }
   }

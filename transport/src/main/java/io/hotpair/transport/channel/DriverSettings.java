@@ -254,10 +254,23 @@ public final class DriverSettings {
     return Math.max(DATA_TERM_LENGTH, BitUtil.findNextPositivePowerOfTwo(needed));
   }
 
+  /** Returns the length of a socket's receive buffer on this host. */
+  public static int receiveBufferLength() {
+    return Math.min(SOCKET_BUFFER_LENGTH, SocketLimits.maxReceiveBufferLength());
+  }
+
+  /** Returns the length of a socket's send buffer on this host. */
+  public static int sendBufferLength() {
+    return Math.min(SOCKET_BUFFER_LENGTH, SocketLimits.maxSendBufferLength());
+  }
+
+  /** Returns the receiver window on this host. */
+  public static int receiverWindowLength() {
+    return Math.min(RECEIVER_WINDOW_LENGTH, receiveBufferLength());
+  }
+
   /** Applies these settings to an embedded driver's context, and returns the context. */
   public static MediaDriver.Context apply(MediaDriver.Context context) {
-    int receiveBuffer = Math.min(SOCKET_BUFFER_LENGTH, SocketLimits.maxReceiveBufferLength());
-    int sendBuffer = Math.min(SOCKET_BUFFER_LENGTH, SocketLimits.maxSendBufferLength());
     StaticDelayGenerator nakDelay = new StaticDelayGenerator(NAK_DELAY_NS, NAK_RETRY_DELAY_NS);
     return context
         .counterValuesBufferLength(COUNTERS_LENGTH)
@@ -278,9 +291,9 @@ public final class DriverSettings {
             streamId == StreamKind.CONTROL.streamId()
                 ? new ControlFlow()
                 : new MaxMulticastFlowControl())
-        .socketRcvbufLength(receiveBuffer)
-        .socketSndbufLength(sendBuffer)
-        .initialWindowLength(Math.min(RECEIVER_WINDOW_LENGTH, receiveBuffer))
+        .socketRcvbufLength(receiveBufferLength())
+        .socketSndbufLength(sendBufferLength())
+        .initialWindowLength(receiverWindowLength())
         .imageLivenessTimeoutNs(IMAGE_LIVENESS_TIMEOUT_NS)
         .timerIntervalNs(TIMER_INTERVAL_NS)
         .reResolutionCheckIntervalNs(RE_RESOLUTION_INTERVAL_NS)
