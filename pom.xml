@@ -33,11 +33,11 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed time for the entries of all jars, so that builds are reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- The transport extends this version's internal classes, and the benchmarks need the same Aeron Cluster. -->
-    <aeron.version>1.51.0</aeron.version>
-    <!-- Users' services get this version. Agrona 2.7 sorts buffers in another order, so a service
-         could diverge during an upgrade, or replay its journal with other results. -->
-    <agrona.version>2.4.1</agrona.version>
+    <!-- The transport extends this version's internal classes. See SupportedLibraries. -->
+    <aeron.version>1.54.4</aeron.version>
+    <!-- Users' services get this version. If it computes other results, a service can diverge during an
+         upgrade, or when it replays its journal. Such a change needs an upgrade step. -->
+    <agrona.version>2.7.2</agrona.version>
     <!-- The benchmarks' peer, which has its own class path. aeron-cluster 1.54.4 could not be resolved. -->
     <aeron-cluster.version>1.51.0</aeron-cluster.version>
     <aeron-cluster.agrona.version>2.4.1</aeron-cluster.agrona.version>

@@ -297,7 +297,12 @@
                     <artifactItem>
                       <groupId>org.agrona</groupId>
                       <artifactId>agrona</artifactId>
-                      <version>2.2.4</version>
+                      <version>2.7.0</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.agrona</groupId>
+                      <artifactId>agrona</artifactId>
+                      <version>2.4.1</version>
                     </artifactItem>
                     <artifactItem>
                       <groupId>org.agrona</groupId>
@@ -317,7 +322,7 @@
                     <artifactItem>
                       <groupId>io.aeron</groupId>
                       <artifactId>aeron-driver</artifactId>
-                      <version>1.50.0</version>
+                      <version>1.51.0</version>
                     </artifactItem>
                     <artifactItem>
                       <groupId>net.openhft</groupId>

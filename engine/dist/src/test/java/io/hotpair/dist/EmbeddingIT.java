@@ -71,7 +71,7 @@ class EmbeddingIT {
         .in(directory);
   }
 
-  /** Puts other versions, such as agrona-2.2.4, before Hotpair's libraries on the class path. */
+  /** Puts other versions, such as agrona-2.4.1, before Hotpair's libraries on the class path. */
   private Program with(String others, String role) throws IOException {
     StringBuilder first = new StringBuilder();
     for (String name : others.split(" ", -1)) {
@@ -87,7 +87,7 @@ class EmbeddingIT {
   @Test
   void shouldFailOverWithOlderVersionsThatWork() throws IOException {
     String chronicle = "chronicle-queue-5.25ea16 chronicle-wire-2.25ea15 chronicle-threads-2.25ea6";
-    assertEquals(COUNTED, with("disruptor-3.4.4 " + chronicle, "pair").expect(0));
+    assertEquals(COUNTED, with("agrona-2.7.0 disruptor-3.4.4 " + chronicle, "pair").expect(0));
   }
 
   @ParameterizedTest
@@ -95,10 +95,10 @@ class EmbeddingIT {
     "node, disruptor, 2.10.4, Disruptor 3.4 or later, com.lmax:disruptor:4",
     "node, chronicle-wire, 2.24ea14, NoClassDefFoundError, net.openhft:chronicle-wire:20",
     "node, chronicle-threads, 2.25ea6, ClassCastException, net.openhft:chronicle-threads:20",
-    "node, agrona, 1.23.1, Agrona 2.4 or later, org.agrona:agrona:2",
-    "watchdog, agrona, 2.2.4, Agrona 2.4 or later, org.agrona:agrona:2",
-    "client, agrona, 2.2.4, Agrona 2.4 or later, org.agrona:agrona:2",
-    "client, aeron-driver, 1.50.0, Aeron 1.51.x, io.aeron:aeron-driver:1.51"
+    "node, agrona, 1.23.1, Agrona 2.7 or later, org.agrona:agrona:2",
+    "watchdog, agrona, 2.4.1, Agrona 2.7 or later, org.agrona:agrona:2",
+    "client, agrona, 2.4.1, Agrona 2.7 or later, org.agrona:agrona:2",
+    "client, aeron-driver, 1.51.0, Aeron 1.54.x, io.aeron:aeron-driver:1.54"
   })
   void shouldRefuseAnUnsuitableVersionInOneLine(
       String role, String artifact, String version, String need, String pin) throws IOException {

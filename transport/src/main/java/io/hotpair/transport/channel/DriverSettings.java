@@ -212,6 +212,12 @@ public final class DriverSettings {
   /** The interval between checks for a silent destination's new address, 250 ms (Aeron: 1 s). */
   private static final long RE_RESOLUTION_INTERVAL_NS = 250_000_000;
 
+  /**
+   * How often a busy receiver sends its status messages and NAKs: after every read (Aeron: every
+   * tenth). One read takes a whole batch, so ten could use up a sender's window.
+   */
+  private static final int READS_BEFORE_REPORTS = 1;
+
   private DriverSettings() {}
 
   /**
@@ -298,6 +304,7 @@ public final class DriverSettings {
         .timerIntervalNs(TIMER_INTERVAL_NS)
         .reResolutionCheckIntervalNs(RE_RESOLUTION_INTERVAL_NS)
         .statusMessageTimeoutNs(STATUS_MESSAGE_TIMEOUT_NS)
+        .receiverPollToSlowWorkRatio(READS_BEFORE_REPORTS)
         .publicationConnectionTimeoutNs(PUBLICATION_CONNECTION_TIMEOUT_NS)
         .publicationLingerTimeoutNs(PUBLICATION_LINGER_NS)
         .clientLivenessTimeoutNs(CLIENT_LIVENESS_TIMEOUT_NS)

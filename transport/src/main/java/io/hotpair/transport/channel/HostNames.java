@@ -46,7 +46,6 @@ public final class HostNames implements NameResolverAgent {
   /** Whether the sockets that send to hosts can send to IPv6 addresses. */
   private volatile boolean isV6;
 
-  private int workCount;
   private Runnable cycleTask = () -> {};
 
   private static final class Host {
@@ -159,15 +158,6 @@ public final class HostNames implements NameResolverAgent {
     return String.valueOf(error.getMessage()).contains("could not re-resolve");
   }
 
-  /**
-   * Makes every duty cycle report work. A driver without threads runs this agent in an invoker of
-   * its own, together with the tasks that open streams. That invoker stops for good if it finds no
-   * work on an interrupted thread. The driver ignores the count, so it still idles.
-   */
-  public void surviveInterrupts() {
-    workCount = 1;
-  }
-
   /** Adds a task to this agent, the only one that a driver runs for us in every threading mode. */
   public void onEachCycle(Runnable task) {
     cycleTask = task;
@@ -176,7 +166,7 @@ public final class HostNames implements NameResolverAgent {
   @Override
   public int doWork() {
     cycleTask.run();
-    return workCount;
+    return 0;
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.ErrorHandler;
+import org.agrona.concurrent.affinity.ThreadAffinity;
 
 /**
  * Shields an embedded driver from the {@code aeron.*} system properties that collide with it. The
@@ -25,6 +26,11 @@ final class ApplicationProperties {
           Configuration.SENDER_WILDCARD_PORT_RANGE_PROP_NAME,
           // All clients send on one stream, so a node would ignore those beyond the limit.
           Configuration.STREAM_SESSION_LIMIT_PROP_NAME,
+          // Both drivers' threads would compete for these cores.
+          Configuration.CONDUCTOR_CPU_AFFINITY_PROP_NAME,
+          Configuration.SENDER_CPU_AFFINITY_PROP_NAME,
+          Configuration.RECEIVER_CPU_AFFINITY_PROP_NAME,
+          Configuration.NATIVE_RESOURCE_AGENT_CPU_AFFINITY_PROP_NAME,
           // A request that may end the application's driver could end a node's too.
           Configuration.TERMINATION_VALIDATOR_PROP_NAME);
 
@@ -38,6 +44,10 @@ final class ApplicationProperties {
         .senderWildcardPortRange(null)
         .receiverPortManager(new SharedPortRange(range[0], range[1]))
         .streamSessionLimit(Configuration.STREAM_SESSION_LIMIT_DEFAULT)
+        .conductorCpuAffinity(ThreadAffinity.NO_AFFINITY)
+        .senderCpuAffinity(ThreadAffinity.NO_AFFINITY)
+        .receiverCpuAffinity(ThreadAffinity.NO_AFFINITY)
+        .nativeResourceAgentCpuAffinity(ThreadAffinity.NO_AFFINITY)
         .terminationValidator(new DefaultDenyTerminationValidator());
   }
 

@@ -68,7 +68,8 @@ final class DriverTurns {
     Agent[] agents = partsOf(invoker.agent());
     sender = agents[0];
     receiver = agents[1];
-    conductor = agents[2];
+    // The third agent resolves names and maps term buffers when the conductor asks for them.
+    conductor = new CompositeAgent(agents[3], agents[2]);
   }
 
   /** Aeron has no API for its single agents. {@link SupportedLibraries} fixes their order. */

@@ -46,7 +46,6 @@ final class EmbeddedDriver implements AutoCloseable {
 
   /** Starts the driver. {@code sockets} is null if the driver has its own threads. */
   EmbeddedDriver(MediaDriverContext context, DriverKeys keys, ReadySockets sockets) {
-    SupportedLibraries.requireForDriver();
     ApplicationProperties.warn(context.errorHandler, context.baseDirectory != null);
     Path base =
         Objects.requireNonNullElseGet(context.baseDirectory, ApplicationProperties::baseDirectory);
@@ -107,7 +106,6 @@ final class EmbeddedDriver implements AutoCloseable {
         new HostNames(context.hostLookup, HostNames.LOOKUP_INTERVAL_NS, context.errorHandler);
     if (context.threadingMode == ThreadingMode.INVOKER) {
       names.onEachCycle(this::onInvokedCycle);
-      names.surviveInterrupts();
     } else {
       names.onEachCycle(repair::poll);
     }
@@ -132,16 +130,14 @@ final class EmbeddedDriver implements AutoCloseable {
             .senderIdleStrategy(context.idleStrategy.get())
             .receiverIdleStrategy(context.idleStrategy.get())
             .sharedIdleStrategy(context.idleStrategy.get())
-            .sharedNetworkIdleStrategy(context.idleStrategy.get())
-            // By default, Aeron starts an extra thread even in invoker mode.
-            .asyncExecutorEnabled(context.threadingMode == ThreadingMode.DEDICATED);
+            .sharedNetworkIdleStrategy(context.idleStrategy.get());
     if (context.threadingMode == ThreadingMode.INVOKER) {
       driverContext.nanoClock(turnClock);
     }
     try {
-      return MediaDriver.launch(
-          afterEachCycle(
-              IdleSignals.configureTimeouts(context.driverAdjustment.apply(driverContext))));
+      MediaDriver.Context adjusted = context.driverAdjustment.apply(driverContext);
+      CommandQueues.install(adjusted);
+      return MediaDriver.launch(afterEachCycle(IdleSignals.configureTimeouts(adjusted)));
     } catch (Exception e) { // Aeron throws checked exceptions without declaring them
       throw new TransportException(
           "cannot start the media driver in "

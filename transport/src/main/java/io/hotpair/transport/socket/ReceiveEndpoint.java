@@ -138,6 +138,8 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
     streams = new InboundStreams(context.receiverCachedNanoClock());
     senders = new SenderChecks(policy, streams, new CheckedEndpoint());
     overruns = context.systemCounters().get(SystemCounterDescriptor.FLOW_CONTROL_OVER_RUNS);
+    // The first call takes milliseconds to link, and would otherwise delay a failover.
+    CoolDown.end(dispatcher, 0, 0);
   }
 
   @Override
@@ -364,7 +366,7 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
       stream.isUnread = false;
     } else if (result == Insertion.NO_IMAGE && !stream.isUnread) {
       stream.onMissed(datagram, clock.nanoTime());
-      dispatcher().removeCoolDown(header.sessionId(), header.streamId());
+      CoolDown.end(dispatcher(), header.sessionId(), header.streamId());
       insert(stream, header, buffer, source); // requests a setup frame
     } else if (result == Insertion.TOO_FAR_AHEAD
         && header.streamId() != StreamKind.CONTROL.streamId()) {

@@ -47,6 +47,7 @@ public final class SendEndpoint extends SendChannelEndpoint {
   private final Gate gate;
   private final Bursts bursts;
   private final AtomicCounter bytesSent;
+  private final AtomicCounter shortSends;
   private final ReadySocket socket;
   private final InterfaceWatch.Side watched;
 
@@ -105,6 +106,7 @@ public final class SendEndpoint extends SendChannelEndpoint {
     this.gate = gate;
     this.bursts = bursts;
     bytesSent = context.systemCounters().get(SystemCounterDescriptor.BYTES_SENT);
+    shortSends = context.systemCounters().get(SystemCounterDescriptor.SHORT_SENDS);
     // Status messages are never urgent, because a sender may run a whole window ahead of them.
     socket = new ReadySocket(sockets, true);
     clock = context.senderCachedNanoClock();
@@ -201,6 +203,7 @@ public final class SendEndpoint extends SendChannelEndpoint {
             : sendDatagramChannel.isOpen()
                 && destinations.send(gate.seal(frame, client), clock.nanoTime());
     if (!isTaken) {
+      shortSends.increment(); // makes the sender read its status messages in this duty cycle
       return 0;
     }
     OutboundStream stream = gate.hasKeys() ? streamOf(frame) : null;

@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.agrona.concurrent.affinity.ThreadAffinity;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +57,10 @@ class ApplicationPropertiesTest {
       set("aeron.sender.wildcard.port.range", range);
       set("aeron.driver.stream.session.limit", 1);
       set("aeron.driver.termination.validator", DefaultAllowTerminationValidator.class.getName());
+      set("aeron.conductor.cpu.affinity", 0);
+      set("aeron.sender.cpu.affinity", 0);
+      set("aeron.receiver.cpu.affinity", 0);
+      set("aeron.driver.native.resource.agent.cpu.affinity", 0);
       set("aeron.dir", Files.createFile(directory.resolve("file")).resolve("aeron"));
 
       try (MediaDriverLauncher launcher = launch(new MediaDriverContext())) {
@@ -68,6 +73,10 @@ class ApplicationPropertiesTest {
 
     assertNull(driver.senderWildcardPortRange());
     assertEquals(Integer.MAX_VALUE, driver.streamSessionLimit());
+    assertEquals(ThreadAffinity.NO_AFFINITY, driver.conductorCpuAffinity());
+    assertEquals(ThreadAffinity.NO_AFFINITY, driver.senderCpuAffinity());
+    assertEquals(ThreadAffinity.NO_AFFINITY, driver.receiverCpuAffinity());
+    assertEquals(ThreadAffinity.NO_AFFINITY, driver.nativeResourceAgentCpuAffinity());
     assertInstanceOf(DefaultDenyTerminationValidator.class, driver.terminationValidator());
     assertEquals(1, warnings.size(), warnings::toString);
     String warning = assertInstanceOf(AeronEvent.class, warnings.get(0)).getMessage();

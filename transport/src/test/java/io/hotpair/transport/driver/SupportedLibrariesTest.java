@@ -12,28 +12,33 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SupportedLibrariesTest {
-  /** A service may sort buffers, so another order would change the results of its journal. */
+  /**
+   * A service may sort buffers, so another order would change the results of its journal, and needs
+   * an upgrade step.
+   */
   @Test
-  void shouldSortBuffersAsEarlierReleasesDid() {
+  void shouldSortBuffersByTheirFirstDifferentByte() {
     UnsafeBuffer first = new UnsafeBuffer("GOOG    ".getBytes(US_ASCII));
     UnsafeBuffer second = new UnsafeBuffer("AAPL    ".getBytes(US_ASCII));
-    assertEquals(-1, Integer.signum(first.compareTo(second)));
+    UnsafeBuffer negative = new UnsafeBuffer(new byte[] {-1, 0, 0, 0, 0, 0, 0, 127});
+    assertEquals(1, Integer.signum(first.compareTo(second)));
+    assertEquals(1, Integer.signum(first.compareTo(negative)));
   }
 
   @Test
   void shouldAcceptAndRecommendTheBuildsVersions() {
     assertDoesNotThrow(SupportedLibraries::require);
-    assertDoesNotThrow(SupportedLibraries::requireForDriver);
+    assertEquals(SupportedLibraries.CLIENT.version(), SupportedLibraries.CLIENT.builtWith());
     assertEquals(SupportedLibraries.AGRONA.version(), SupportedLibraries.AGRONA.builtWith());
   }
 
   @ParameterizedTest
   @CsvSource({
-    "1.51.9, true",
-    "1.50.4, false",
-    "1.52.0, false",
-    "1.510.0, false",
-    "2.51.0, false",
+    "1.54.9, true",
+    "1.53.3, false",
+    "1.55.0, false",
+    "1.540.0, false",
+    "2.54.0, false",
     ", false"
   })
   void shouldSupportOnlyPatchVersionsOfAeron(String version, boolean isSupported) {

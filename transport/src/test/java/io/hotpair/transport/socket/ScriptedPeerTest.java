@@ -13,6 +13,7 @@ import io.aeron.driver.NetworkPublication;
 import io.aeron.driver.SendChannelEndpointSupplier;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.media.SendChannelEndpoint;
+import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.NakFlyweight;
 import io.aeron.protocol.SetupFlyweight;
@@ -212,6 +213,26 @@ class ScriptedPeerTest {
   }
 
   @Test
+  void shouldRequestAGapWhileDatagramsKeepArriving() {
+    subscribe();
+    step();
+
+    // The cycles find the gap, wait for the NAK delay, and send the NAK.
+    for (int i = 2; i < 6; i++) {
+      send(Datagram.at(i * 64L).data(64).toSend(), 0);
+      long bytes = count(SystemCounterDescriptor.BYTES_RECEIVED);
+      await(
+          "the datagram", this::step, () -> count(SystemCounterDescriptor.BYTES_RECEIVED) > bytes);
+    }
+
+    assertEquals(1, driver.naksSent());
+  }
+
+  private long count(SystemCounterDescriptor counter) {
+    return driver.aeron().countersReader().getCounterValue(counter.id());
+  }
+
+  @Test
   void shouldWarnIfOnlySmallDatagramsArrive() {
     subscribe();
 
@@ -287,6 +308,21 @@ class ScriptedPeerTest {
       reader.read(datagram);
       assertEquals(length, datagram.position());
     }
+  }
+
+  /** Aeron's sender reads its status messages early if this counter has risen. */
+  @Test
+  void shouldCountARefusedDatagramAsAShortSend() throws IOException {
+    launch(new MediaDriverContext());
+    List<ExclusivePublication> publications = List.of(connect(), connect());
+    peer.connect(peer.getLocalAddress()); // closes the port for everybody else
+
+    for (ExclusivePublication publication : publications) {
+      assertTrue(publication.offer(new UnsafeBuffer(new byte[8])) > 0);
+    }
+    driver.send();
+
+    assertEquals(1, count(SystemCounterDescriptor.SHORT_SENDS));
   }
 
   /** The first burst meets a closed port, so the socket refuses the second one. */
