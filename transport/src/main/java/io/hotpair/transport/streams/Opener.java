@@ -2,10 +2,12 @@ package io.hotpair.transport.streams;
 
 import io.aeron.Aeron;
 import io.aeron.AvailableImageHandler;
+import io.aeron.ErrorCode;
 import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.aeron.UnavailableImageHandler;
 import io.aeron.exceptions.AeronException;
+import io.aeron.exceptions.RegistrationException;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.channel.ChannelSpec;
 import io.hotpair.transport.channel.DriverSettings;
@@ -15,6 +17,7 @@ import io.hotpair.transport.frame.PublicationSink;
 import io.hotpair.transport.frame.Reassembly;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
 /**
@@ -91,7 +94,7 @@ final class Opener {
       ChannelSpec spec, AvailableImageHandler found, UnavailableImageHandler gone) {
     try {
       Subscription subscription =
-          aeron.addSubscription(spec.channel(), spec.streamId(), found, gone);
+          onceClosed(() -> aeron.addSubscription(spec.channel(), spec.streamId(), found, gone));
       opened.add(subscription);
       return subscription;
     } catch (AeronException | IllegalArgumentException e) {
@@ -100,9 +103,23 @@ final class Opener {
   }
 
   private ExclusivePublication open(String channel, int streamId) {
-    ExclusivePublication publication = aeron.addExclusivePublication(channel, streamId);
+    ExclusivePublication publication =
+        onceClosed(() -> aeron.addExclusivePublication(channel, streamId));
     opened.add(publication);
     return publication;
+  }
+
+  /** Repeats a request for as long as the driver is closing the channel's previous socket. */
+  private static <T> T onceClosed(Supplier<T> request) {
+    while (true) {
+      try {
+        return request.get();
+      } catch (RegistrationException e) {
+        if (e.errorCode() != ErrorCode.RESOURCE_TEMPORARILY_UNAVAILABLE) {
+          throw e;
+        }
+      }
+    }
   }
 
   /**
