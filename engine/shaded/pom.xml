@@ -110,6 +110,8 @@
                     <exclude>org.agrona.ErrorHandler</exclude>
                     <exclude>org.agrona.concurrent.EpochNanoClock</exclude>
                     <exclude>org.agrona.concurrent.IdleStrategy</exclude>
+                    <!-- A system property of Hotpair's JVM options, which looks like a class's name. -->
+                    <exclude>org.agrona.transport.iteration.threshold</exclude>
                   </excludes>
                 </relocation>
               </relocations>
@@ -121,6 +123,8 @@
                     <exclude>META-INF/versions/*/module-info.class</exclude>
                     <exclude>META-INF/LICENSE*</exclude>
                     <exclude>META-INF/services/javax.annotation.processing.Processor</exclude>
+                    <!-- Relocated classes cannot use them, and they would hide the application's. -->
+                    <exclude>native/libagrona-*</exclude>
                     <exclude>org/agrona/DirectBuffer.class</exclude>
                     <exclude>org/agrona/MutableDirectBuffer.class</exclude>
                     <exclude>org/agrona/ErrorHandler.class</exclude>
@@ -131,6 +135,7 @@
               </filters>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
               </transformers>
             </configuration>
           </execution>

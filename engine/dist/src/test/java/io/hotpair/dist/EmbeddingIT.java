@@ -144,6 +144,26 @@ class EmbeddingIT {
   }
 
   @Test
+  void shouldApplyTheJvmOptionsToTheRelocatedAgrona() throws IOException {
+    Path program =
+        Files.writeString(
+            directory.resolve("Threshold.java"),
+            "void main() { IO.print(io.hotpair.shaded.agrona.nio.TransportPoller.ITERATION_THRESHOLD); }");
+    String classPath = shadedJar() + ":" + libraries(name -> name.startsWith("agrona-"));
+    assertEquals("8", java(OPTIONS, "-cp", classPath, program).expect(0));
+  }
+
+  @Test
+  void shouldHideNoResourceOfTheApplicationsAeron() throws IOException {
+    try (ZipFile jar = new ZipFile(shadedJar().toFile())) {
+      Stream<String> names = jar.stream().map(ZipEntry::getName);
+      assertEquals(
+          List.of(),
+          names.filter(name -> name.matches("native/.+|META-INF/services/io.aeron.*")).toList());
+    }
+  }
+
+  @Test
   void shouldHaveNoRelocatedTypeInThePublicApi() throws IOException {
     List<String> arguments = new ArrayList<>(List.of("-protected", "-cp", shadedJar().toString()));
     try (ZipFile jar = new ZipFile(shadedJar().toFile())) {
