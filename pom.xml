@@ -60,7 +60,7 @@
     <tls-channel.version>0.10.1</tls-channel.version>
     <nassau.version>1.0.0</nassau.version>
     <quickfixj.version>3.0.2</quickfixj.version>
-    <!-- QuickFIX/J needs a class that 2.2.10 lacks. -->
+    <!-- QuickFIX/J 3.0.2 needs the class BogusTrustManagerFactory, which 2.2.10 lacks. -->
     <mina.version>2.2.9</mina.version>
     <!-- ratis-metrics-default could not be resolved in 3.3.1. -->
     <ratis.version>3.3.0</ratis.version>

@@ -29,7 +29,7 @@
     <dependency>
       <groupId>exchange.core2</groupId>
       <artifactId>exchange-core</artifactId>
-      <!-- Two dependencies of 0.6.0 could not be resolved. -->
+      <!-- 0.6.0 needs collections-affinity 0.7.0, revelator 0.6.1 and chronicle-wire 2026.11, which could not be resolved. -->
       <version>0.5.3</version>
       <!-- Hotpair provides newer versions of these. -->
       <exclusions>
