@@ -37,10 +37,18 @@
       <!-- It runs with the jars of the execution copy-aeron-cluster. -->
       <scope>provided</scope>
       <exclusions>
-        <!-- Its older version would replace Hotpair's. -->
+        <!-- Hotpair's side gets these from the transport, in its own versions. -->
         <exclusion>
           <groupId>io.aeron</groupId>
           <artifactId>aeron-annotations</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.aeron</groupId>
+          <artifactId>aeron-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.aeron</groupId>
+          <artifactId>aeron-driver</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

@@ -16,7 +16,7 @@
   <properties>
     <module.name>io.hotpair.kit</module.name>
     <!-- Maven may give a user's tests this version of the API. JUnit 6's would break tests on JUnit 5. -->
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
   </properties>
 
   <dependencies>

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A backup from before an upgrade is restored after it. The service must learn of that (H1). */
 @Tag("slow")
@@ -48,11 +48,11 @@ class RestoredOldRulesTest extends BackupFixture {
     }
   }
 
-  /** Only the records of the restore, and an EpochStart record, come before the call. */
+  /** Only an EpochStart record comes before the call. */
   @ParameterizedTest
-  @CsvSource({"6, 3", "10, 2"})
+  @ValueSource(ints = {6, 10})
   @SuppressWarnings("try") // the processes only need to run
-  void shouldUpgradeAndReportTheLossBeforeAnythingElse(int rules, int added) {
+  void shouldUpgradeAndReportTheLossBeforeAnythingElse(int rules) {
     node.rules(rules).runTo(RECORDS).backUp(backup);
     int portBase = PortSearch.findBase(1).orElseThrow();
     Settings watchdog = restored(portBase);
@@ -65,7 +65,7 @@ class RestoredOldRulesTest extends BackupFixture {
         TestReplica other = launch(second)) {
       Await.await("both services are told", () -> calls.size() >= 2);
     }
-    String call = "version 2 after " + (RECORDS + added);
+    String call = "version 2 after " + (RECORDS + 1);
     assertEquals(List.of(call, call), calls);
   }
 
