@@ -64,7 +64,7 @@ public final class Injectors {
       case FORGET_THE_REPLY_CACHE -> fromNodes(NodeBugs::withoutRepeats);
       case LEAVE_AN_OUTPUT_OF_A_LINK_OUT -> atNodes(LinkBugs::oneOutputLater);
       case SUBSCRIBE_A_LINK_WITHOUT_ITS_EPOCH -> atNodes(LinkBugs::withoutEpoch);
-      case RELEASE_WHAT_A_LINK_HAS_RECEIVED -> atNodes(LinkBugs::withoutConfirmations);
+      case RELEASE_WHAT_A_LINK_HAS_RECEIVED -> new LinkBugs.ConfirmingWhatIsReceived();
       case IGNORE_THE_EPOCH_OF_A_CONFIRMATION -> atNodes(LinkBugs::confirmingAnyEpoch);
       case ORDER_HISTORIES_BY_BALLOT -> inRegisters(WatchdogBugs::withoutTimeline);
       case ACCEPT_THE_NEW_HOSTS_BOOT -> new OnlyBootIds(inRegisters(WatchdogBugs::withFirstBoots));

@@ -1,10 +1,9 @@
 package io.hotpair.engine.lab.simulator.bugs;
 
+import io.hotpair.engine.lab.simulator.cluster.BugInjector;
 import io.hotpair.engine.lab.simulator.cluster.SimNode;
 import io.hotpair.engine.lab.simulator.network.Frame;
 import io.hotpair.engine.lab.simulator.network.FrameEdits;
-import io.hotpair.engine.lab.simulator.plan.RunParameters;
-import io.hotpair.transport.sbe.ConfirmDecoder;
 
 /** Injects the bugs of links, by editing the frames that reach a link's source. */
 final class LinkBugs {
@@ -20,11 +19,21 @@ final class LinkBugs {
     return FrameEdits.linkFollow(frame, (sent, copy) -> copy.numberEpoch(0));
   }
 
-  /** Makes the link look like one of an earlier release. A node drops another cluster's frames. */
-  static Frame withoutConfirmations(SimNode node, Frame frame) {
-    return frame.is(ConfirmDecoder.TEMPLATE_ID)
-        ? frame.from(RunParameters.CLUSTER_ID + 1)
-        : FrameEdits.linkFollow(frame, (sent, copy) -> copy.startedNs(0));
+  /** Puts the position of the link's last request for outputs into each confirmation. */
+  static final class ConfirmingWhatIsReceived implements BugInjector {
+    private long number;
+    private long epoch;
+
+    @Override
+    public Frame arriving(SimNode node, Frame frame) {
+      FrameEdits.linkFollow(
+          frame,
+          (sent, copy) -> {
+            number = sent.number();
+            epoch = sent.numberEpoch();
+          });
+      return FrameEdits.confirm(frame, copy -> copy.number(number).numberEpoch(epoch));
+    }
   }
 
   static Frame confirmingAnyEpoch(SimNode node, Frame frame) {
