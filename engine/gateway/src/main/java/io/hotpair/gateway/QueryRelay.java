@@ -31,8 +31,7 @@ final class QueryRelay {
   private static final String NO_STREAM =
       "QUERY_FORBIDDEN: For a feed's position, this user's target must be a public stream.";
   private static final String NO_SESSION =
-      "the node has not named its history yet. Query again in a second. If the rules version was"
-          + " below 11 at your login, log in again once all nodes are upgraded";
+      "the node has not named its history yet. Query again in a second";
   private static final String TIMED_OUT =
       "QUERY_TIMEOUT: No node has answered within 10 s. Ask again later.";
 

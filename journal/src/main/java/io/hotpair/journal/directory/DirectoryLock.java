@@ -15,7 +15,6 @@ public final class DirectoryLock {
     NodeFiles.requireStartable(directory);
     return LockFile.acquireFirmly(
         directory.resolve(FILE_NAME),
-        directory.resolve(NodeFiles.OUTPUTS).resolve(FILE_NAME),
         pid ->
             new JournalException(
                 directory

@@ -111,11 +111,6 @@ public final class Membership {
     }
   }
 
-  /** Returns the node's directory. */
-  public Path directory() {
-    return file.getParent();
-  }
-
   /**
    * Returns the random id that the directory got when it was created. Copies of the directory have
    * the same id.

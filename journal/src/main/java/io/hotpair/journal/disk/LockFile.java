@@ -63,18 +63,12 @@ public final class LockFile implements AutoCloseable {
   /**
    * Like {@link #acquire}, but the lock also survives if other code in this process reads the file,
    * as a copy of the directory does.
-   *
-   * @param inner a lock file that this process takes later, and that no other process may hold now.
-   *     A process of an earlier release may have lost only its lock on {@code file}.
    */
-  public static LockFile acquireFirmly(
-      Path file, Path inner, Function<String, RuntimeException> refusal) throws IOException {
+  public static LockFile acquireFirmly(Path file, Function<String, RuntimeException> refusal)
+      throws IOException {
     LockFile lock = take(file, refusal);
     try {
       lock.reinforce();
-      if (Files.exists(inner) && !isOpenInThisProcess(inner)) {
-        take(inner, refusal).close();
-      }
     } catch (IOException | RuntimeException | LinkageError e) {
       lock.close();
       throw e;

@@ -74,11 +74,6 @@ public final class RecordFlyweight implements RecordFields {
         : RecordCheck.OK;
   }
 
-  /** Returns the stored checksum, which is a CRC-32C of all bytes after the checksum field. */
-  public int checksum() {
-    return (int) record.checksum();
-  }
-
   /** Returns the kind of record. */
   @Override
   public RecordKind kind() {

@@ -37,7 +37,7 @@ public record SkipTable(List<Skip> rows) {
       return new Skip(Long.parseLong(words[1]), Long.parseLong(words[2]), call);
     }
 
-    /** Returns the line that stores this skip. Earlier releases read that of a first call. */
+    /** Returns the line that stores this skip. */
     public String line() {
       return "skip " + epoch + " " + sequence + (call == 0 ? "" : " " + call) + "\n";
     }

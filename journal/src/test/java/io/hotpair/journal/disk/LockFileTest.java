@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.journal.JournalException;
 import io.hotpair.journal.JournalFixture;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.testing.Program;
@@ -28,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LockFileTest {
   @TempDir private Path directory;
 
-  /** Another process, which takes the lock as earlier releases do. */
+  /** Another process, which takes a plain POSIX lock. */
   public static final class Intruder {
     public static void main(String[] arguments) throws IOException {
       try (FileChannel file = FileChannel.open(Path.of(arguments[0]), StandardOpenOption.WRITE)) {
@@ -68,32 +67,5 @@ class LockFileTest {
       assertEquals("refused", intrude(journal.lockFile()));
     }
     assertEquals("locked", intrude(directory.resolve("LOCK")));
-  }
-
-  /** A node of an earlier release that has lost the lock on its journal, but not on its outputs. */
-  public static final class Holder {
-    public static void main(String[] arguments) throws IOException {
-      try (FileChannel file = FileChannel.open(Path.of(arguments[0]), StandardOpenOption.WRITE)) {
-        System.out.println(file.lock());
-        System.in.readAllBytes();
-      }
-    }
-  }
-
-  @Test
-  void shouldWriteNothingWhileAnotherProcessHasTheOutputLog() throws Exception {
-    JournalFixture.open(directory).close();
-    JournalFixture.open(directory.resolve("outputs")).close();
-    String openings = Files.readString(directory.resolve("INCARNATION"));
-    Process holder =
-        Program.java(List.of(), Holder.class, directory.resolve("outputs/LOCK")).builder().start();
-    try {
-      assertTrue(holder.inputReader().readLine().contains("exclusive valid"));
-      var refusal = assertThrows(JournalException.class, () -> JournalFixture.open(directory));
-      assertTrue(refusal.getMessage().contains("is open in process"), refusal.getMessage());
-      assertEquals(openings, Files.readString(directory.resolve("INCARNATION")));
-    } finally {
-      holder.destroyForcibly().waitFor();
-    }
   }
 }

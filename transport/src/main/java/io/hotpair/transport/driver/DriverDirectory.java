@@ -125,8 +125,8 @@ public final class DriverDirectory implements AutoCloseable {
   }
 
   /**
-   * Returns whether a driver without a lock file is alive. The lock file is missing if an older
-   * build created the directory, or if the file system does not support locks.
+   * Returns whether a driver without a lock file is alive. The lock file is missing if the file
+   * system does not support locks.
    */
   private static boolean hasHeartbeat(File directory, long pid) {
     if (ProcessHandle.of(pid).isPresent()) {

@@ -355,16 +355,8 @@ public final class MediaDriverLauncher implements AutoCloseable {
    * Also wakes the idle thread when another channel becomes readable, until that channel is closed.
    *
    * @param channel a non-blocking channel, which the caller is responsible for reading.
-   */
-  public void endWaitsOn(SelectableChannel channel) {
-    if (sockets != null) {
-      sockets.watch(channel);
-    }
-  }
-
-  /**
-   * Like {@link #endWaitsOn(SelectableChannel)}. If the driver {@link #isInvoked}, the invoking
-   * thread also runs the action whenever it finds the channel readable.
+   * @param onReadable is run by the invoking thread whenever it finds the channel readable, if the
+   *     driver {@link #isInvoked}.
    */
   public void endWaitsOn(SelectableChannel channel, Runnable onReadable) {
     if (sockets != null) {

@@ -28,8 +28,9 @@ public final class ImageAdmission implements CongestionControlSupplier {
 
   /**
    * The streams that passed {@link #admits}, but then lost the memory to another stream or driver.
-   * Their images get no frames, so they stay unwritten and time out. Failing their creation instead
-   * would make Aeron ignore those streams for ever.
+   * Aeron creates images asynchronously, so a burst of setups can pass before any is charged. Their
+   * images get no frames, so they stay unwritten and time out. Failing their creation instead would
+   * make Aeron ignore those streams for ever.
    */
   private final Queue<Long> starved = new ConcurrentLinkedQueue<>();
 

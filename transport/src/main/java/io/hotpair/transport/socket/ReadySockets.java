@@ -104,12 +104,7 @@ public final class ReadySockets implements AutoCloseable {
     }
   }
 
-  /** Wakes the waiting thread whenever a channel becomes readable. The caller reads the channel. */
-  public void watch(SelectableChannel channel) {
-    register(channel, urgent, SelectionKey.OP_READ, null);
-  }
-
-  /** Like {@link #watch(SelectableChannel)}. The polling thread also runs the action. */
+  /** Wakes the waiting thread whenever a channel becomes readable. That thread runs the action. */
   public void watch(SelectableChannel channel, Runnable onReadable) {
     register(channel, urgent, SelectionKey.OP_READ, onReadable);
   }

@@ -83,8 +83,7 @@ public interface AnswerListener extends NamedSessionListener {
    * answering state's history.
    *
    * @param lossEpoch as in {@link StreamFollower#lossEpoch}. It is 0 unless the query came from
-   *     {@link HotpairClient#queryWithLossEpoch}, in a session that has opened under rules version
-   *     11.
+   *     {@link HotpairClient#queryWithLossEpoch}.
    * @param answer a buffer whose entire capacity is the answer.
    */
   default void onQueryAnswerIn(

@@ -22,8 +22,7 @@ final class Publisher implements AutoCloseable {
   private static final int MAX_UNSENT_BYTES = 64 << 10;
 
   private static final String NO_LOSS_EPOCH =
-      "The nodes do not name their history yet. Wait until they have applied their journals."
-          + " If their rules version is below 11, upgrade all nodes.";
+      "The nodes do not name their history yet. Wait until they have applied their journals.";
 
   private final FeedConfig config;
   private final MessageRing recent;

@@ -149,7 +149,7 @@ public record NodeStatus(String role, Map<CounterName, Long> counters) {
 
   /**
    * Returns the cluster's time at which a node's own counters were read. That time ignores a wrong
-   * clock on the node's host. Returns the host's time if the node's build publishes no other.
+   * clock on the node's host. Returns the host's time if the node has published none yet.
    */
   public Instant clusterTime() {
     long timeUs = value(CounterName.CLUSTER_TIME_US);

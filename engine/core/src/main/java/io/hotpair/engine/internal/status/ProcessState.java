@@ -177,10 +177,7 @@ public record ProcessState(
     }
   }
 
-  /**
-   * Removes and returns a counter. Returns 0 if the process runs an earlier build that lacks the
-   * counter.
-   */
+  /** Removes and returns a counter. Returns 0 if the process has no such counter. */
   private static long taken(Map<CounterName, Long> from, CounterName name) {
     Long value = from.remove(name);
     return value == null ? 0 : value;

@@ -16,10 +16,6 @@ public record NodeDetails(long firstSite, long secondSite, Position abandonedEnd
         : new NodeDetails(0, 0, abandonedEnd);
   }
 
-  public boolean hasSites() {
-    return firstSite != 0;
-  }
-
   /**
    * Returns the nodes that are in another site here than in the given sites, with one bit per node
    * id. The sites' names and order do not matter, and neither do nodes that only one side knows.

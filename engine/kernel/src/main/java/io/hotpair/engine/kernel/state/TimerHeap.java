@@ -25,10 +25,6 @@ final class TimerHeap {
     return size == 0 ? LongTable.NONE : rowAt(0);
   }
 
-  int size() {
-    return size;
-  }
-
   /** Adds a row, which must not be in a heap already. */
   void add(int row) {
     rows.ensureLength(size + 1L);

@@ -115,7 +115,7 @@ final class Console {
     try {
       return Optional.of(NodeTimes.read(process.counters(), process.name(), process.group()));
     } catch (IOException e) {
-      return Optional.empty(); // The process has just exited, or is an older build.
+      return Optional.empty(); // The process has just exited.
     }
   }
 

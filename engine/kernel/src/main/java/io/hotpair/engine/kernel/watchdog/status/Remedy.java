@@ -7,11 +7,6 @@ import java.util.List;
  * each action.
  */
 public sealed interface Remedy {
-  /** Whether the action can lose committed operations. */
-  default boolean mayLoseData() {
-    return false;
-  }
-
   /**
    * Start each node in its original directory, and stop any other process with the same node id.
    */
@@ -36,26 +31,11 @@ public sealed interface Remedy {
   record AcceptRegister() implements Remedy {}
 
   /** Confirm that these nodes' directories have moved. Data is lost if they are older copies. */
-  record AcceptDirectories(List<AwaitedNode> nodes) implements Remedy {
-    @Override
-    public boolean mayLoseData() {
-      return true;
-    }
-  }
+  record AcceptDirectories(List<AwaitedNode> nodes) implements Remedy {}
 
   /** Make the inactive site active, because it has records that the active site has lost (X2). */
-  record PromoteInactiveSite(int nodeId) implements Remedy {
-    @Override
-    public boolean mayLoseData() {
-      return true;
-    }
-  }
+  record PromoteInactiveSite(int nodeId) implements Remedy {}
 
   /** Make the running node with the newest journal the only member. */
-  record ForcePromotion() implements Remedy {
-    @Override
-    public boolean mayLoseData() {
-      return true;
-    }
-  }
+  record ForcePromotion() implements Remedy {}
 }

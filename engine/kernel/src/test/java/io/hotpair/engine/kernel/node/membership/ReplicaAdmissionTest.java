@@ -123,7 +123,7 @@ class ReplicaAdmissionTest {
     keepClose(1, 11, STEPS);
     rig.protocol.peers().onEcho(1, 11, 0, 0);
     for (int i = 0; i < 6; i++) {
-      keepClose(1, 11, 1);
+      keepCloseWithoutEcho(1);
       keepClose(2, 21, 1);
     }
     keepClose(2, 21, 1);
@@ -133,7 +133,7 @@ class ReplicaAdmissionTest {
   @Test
   void shouldRestartAProbationWhenProbesAreLost() {
     echoOnProbation(35);
-    keepClose(1, 11, 5);
+    keepCloseWithoutEcho(5);
     echoOnProbation(35);
     assertFalse(rig.output.hasSaid("admit"));
 
@@ -171,6 +171,7 @@ class ReplicaAdmissionTest {
   void shouldAdmitAReplicaThatTrailsASaturatedPrimaryByTwoMilliseconds() {
     for (int i = 0; i < 150; i++) {
       rig.ack(1, 11, 1, rig.epochs.lastSequence());
+      rig.protocol.peers().onEcho(1, 11, rig.nowNs, 0);
       journal(2 * SETTINGS.admitLag());
       rig.tick(2_000_000);
     }
@@ -224,7 +225,7 @@ class ReplicaAdmissionTest {
     restartWith(PeerTimeouts.of(floorMs * 1_000_000, ceilingMs * 1_000_000, durability));
     for (int i = 0; i < 20; i++) {
       rig.protocol.peers().onEcho(1, 11, rig.nowNs - 110_000_000, 0);
-      keepClose(1, 11, 1);
+      keepCloseWithoutEcho(1);
     }
     assertEquals(isAdmitted, rig.output.hasSaid("admit"));
   }
@@ -263,14 +264,14 @@ class ReplicaAdmissionTest {
 
   private void keepCloseHavingApplied(long applied) {
     rig.ack(1, 11, 1, rig.epochs.lastSequence(), applied);
-    rig.protocol.isNewerView(SELF, INCARNATION, 1, rig.nowNs);
-    rig.tick(STEP_NS);
+    rig.protocol.peers().onEcho(1, 11, rig.nowNs, 0);
+    step();
   }
 
   private void echoOnProbation(int steps) {
     for (int i = 0; i < steps; i++) {
       rig.protocol.peers().onEcho(1, 11, rig.nowNs, 40 * STEP_NS);
-      keepClose(1, 11, 1);
+      keepCloseWithoutEcho(1);
     }
   }
 
@@ -313,8 +314,20 @@ class ReplicaAdmissionTest {
   private void keepClose(int nodeId, long incarnation, int steps) {
     for (int i = 0; i < steps; i++) {
       rig.ack(nodeId, incarnation, 1, rig.epochs.lastSequence());
-      rig.protocol.isNewerView(SELF, INCARNATION, 1, rig.nowNs);
-      rig.tick(STEP_NS);
+      rig.protocol.peers().onEcho(nodeId, incarnation, rig.nowNs, 0);
+      step();
     }
+  }
+
+  private void keepCloseWithoutEcho(int steps) {
+    for (int i = 0; i < steps; i++) {
+      rig.ack(1, 11, 1, rig.epochs.lastSequence());
+      step();
+    }
+  }
+
+  private void step() {
+    rig.protocol.isNewerView(SELF, INCARNATION, 1, rig.nowNs);
+    rig.tick(STEP_NS);
   }
 }

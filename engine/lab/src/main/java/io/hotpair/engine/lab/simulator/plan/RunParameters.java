@@ -327,14 +327,6 @@ public final class RunParameters {
     return nodeId == mappedId ? Durability.MAPPED : durability;
   }
 
-  /**
-   * Returns how long a node delays its copy of an answer when another node is expected to answer
-   * first.
-   */
-  long secondAnswerNs() {
-    return secondAnswerNs;
-  }
-
   public StorageParameters storage() {
     return storage;
   }

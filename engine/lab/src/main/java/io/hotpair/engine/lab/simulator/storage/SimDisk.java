@@ -218,11 +218,6 @@ public final class SimDisk {
     return ++openings;
   }
 
-  /** Returns the volume id, which is created with the directory and is the same in its copies. */
-  long volumeId() {
-    return volumeId;
-  }
-
   /** Durably stores the cluster id, the register id and the version of the last installed view. */
   public void keep(long cluster, long register, long version) {
     clusterId = cluster;
