@@ -17,8 +17,10 @@ import io.hotpair.transport.frame.PublicationSink;
 import io.hotpair.transport.frame.Reassembly;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Opens publications and subscriptions, and turns Aeron's failures into clear error messages. Every
@@ -109,13 +111,20 @@ final class Opener {
     return publication;
   }
 
-  /** Repeats a request for as long as the driver is closing the channel's previous socket. */
-  private static <T> T onceClosed(Supplier<T> request) {
+  /**
+   * Repeats a request while the driver is closing the channel's previous socket, for at most the
+   * driver's timeout.
+   */
+  private <T> T onceClosed(Supplier<T> request) {
+    NanoClock clock = aeron.context().nanoClock();
+    long timeoutNs = TimeUnit.MILLISECONDS.toNanos(aeron.context().driverTimeoutMs());
+    long startNs = clock.nanoTime();
     while (true) {
       try {
         return request.get();
       } catch (RegistrationException e) {
-        if (e.errorCode() != ErrorCode.RESOURCE_TEMPORARILY_UNAVAILABLE) {
+        if (e.errorCode() != ErrorCode.RESOURCE_TEMPORARILY_UNAVAILABLE
+            || clock.nanoTime() - startNs > timeoutNs) {
           throw e;
         }
       }
