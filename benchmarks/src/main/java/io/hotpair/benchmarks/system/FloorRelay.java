@@ -139,8 +139,8 @@ final class FloorRelay implements ControlHandler, RecordHandler, CatchUpHandler,
     AnswerPublisher client = clients.get(record.sessionId());
     return client == null
         || client.publish(
-                AnswerStatus
-                    .REPEAT, // OK would wait in a batch, and the floor is that of single hops
+                // OK would wait in a batch, and the floor is that of single hops.
+                AnswerStatus.REPEAT,
                 record.sessionId(),
                 record.clientSequence(),
                 record.sequence(),

@@ -89,7 +89,7 @@ final class IngressSubscription implements AutoCloseable {
         retryAtNs = OptionalLong.of(System.nanoTime() + RETRY_NS);
         return false;
       }
-      // A driver with its own threads may still be closing the previous socket. Try again.
+      // The driver may still be closing the previous socket. Try again.
       open();
       return false;
     } catch (AeronException e) {
