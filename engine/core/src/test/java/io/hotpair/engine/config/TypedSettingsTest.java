@@ -93,6 +93,13 @@ class TypedSettingsTest {
   }
 
   @Test
+  void shouldNotSuggestASettingThatOnlySharesTheUnit() {
+    assertRefused(
+        "there is no setting 'hotpair.register.flush.ms'; 'hotpair settings --all' lists",
+        () -> Settings.of(Map.of("hotpair.register.flush.ms", 1)));
+  }
+
+  @Test
   void shouldRefuseAnUnknownKeyAndNull() {
     assertRefused("did you mean 'hotpair.node.id'", () -> Settings.of(Map.of("node.id", 1)));
     assertRefused(
