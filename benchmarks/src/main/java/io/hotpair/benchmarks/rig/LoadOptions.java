@@ -92,9 +92,4 @@ public record LoadOptions(
   LoadPlan measured(long rate) {
     return LoadPlan.ofSeconds(rate, 0, seconds);
   }
-
-  /** Returns a plan for the given rate, with these options' warm-up and measurement times. */
-  public LoadPlan plan(long rate) {
-    return LoadPlan.ofSeconds(rate, warmUpSeconds, seconds);
-  }
 }
