@@ -21,6 +21,7 @@ import io.hotpair.transport.streams.AnswerPublisher;
 import io.hotpair.transport.streams.ClientTransport;
 import io.hotpair.transport.streams.NodeHandlers;
 import io.hotpair.transport.streams.NodeTransport;
+import io.hotpair.transport.streams.SharedStreams;
 import java.lang.management.ManagementFactory;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -52,7 +53,8 @@ class AllocationTest {
               "127.0.0.1",
               counting,
               group.rejections,
-              ClusterId.common());
+              ClusterId.common(),
+              SharedStreams.Users.SESSION);
       AnswerPublisher answers = a.openAnswers(client.responseChannel(), client.responseStreamId());
       group.await("answers connect", () -> answers.state() == AnswerPublisher.State.OPEN);
       long allocated = Long.MAX_VALUE;

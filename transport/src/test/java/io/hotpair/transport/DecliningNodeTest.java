@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.hotpair.transport.channel.Topology;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.streams.ClientTransport;
+import io.hotpair.transport.streams.SharedStreams;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,6 @@ class DecliningNodeTest {
   private final Topology topology =
       Topology.builder(Topology.Mode.UNICAST)
           .portBase(Group.freePortBase())
-          .watchdog(HOST)
           .node(0, HOST)
           .node(1, HOST)
           .firstSite(0b01)
@@ -36,8 +36,14 @@ class DecliningNodeTest {
       TestNode inactive = new TestNode(group, 1);
       TestClient client = new TestClient(group);
       ClientTransport link =
-          ClientTransport.launchFollower(
-              client.driver.aeron(), topology, HOST, client, group.rejections, ClusterId.common());
+          ClientTransport.launch(
+              client.driver.aeron(),
+              topology,
+              HOST,
+              client,
+              group.rejections,
+              ClusterId.common(),
+              SharedStreams.Users.LINK);
       group.await("the client's first message", () -> arrives(client.transport, inactive));
 
       inactive.driver.decline(topology.ingressPort(1), true);

@@ -16,6 +16,7 @@ import io.hotpair.transport.memory.BufferNeed;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,7 +65,12 @@ public final class Group implements AutoCloseable {
   }
 
   Group(Topology.Mode mode, int nodes, int portBase, String host) {
-    TopologyBuilder builder = Topology.builder(mode).portBase(portBase).watchdog(host);
+    TopologyBuilder builder =
+        Topology.builder(mode)
+            .portBase(portBase)
+            .watchdogs(
+                List.of(InetSocketAddress.createUnresolved(host, portBase + Topology.WATCHDOG_ID)),
+                0);
     for (int i = 0; i < nodes; i++) {
       builder.node(i, host);
     }

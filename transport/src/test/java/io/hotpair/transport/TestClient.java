@@ -5,6 +5,7 @@ import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.message.AnswerHandler;
 import io.hotpair.transport.sbe.AnswerStatus;
 import io.hotpair.transport.streams.ClientTransport;
+import io.hotpair.transport.streams.SharedStreams;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -38,7 +39,13 @@ public final class TestClient implements AnswerHandler {
     driver = group.driver("client");
     transport =
         ClientTransport.launch(
-            driver.aeron(), group.topology, host, this, group.rejections, cluster);
+            driver.aeron(),
+            group.topology,
+            host,
+            this,
+            group.rejections,
+            cluster,
+            SharedStreams.Users.SESSION);
     poll = () -> transport.poll(10);
     group.onTurn(poll);
   }

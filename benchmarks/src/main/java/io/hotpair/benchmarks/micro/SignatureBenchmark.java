@@ -24,7 +24,7 @@ public class SignatureBenchmark extends NanosBenchmark {
   @Param({"128", "1376"})
   private int length;
 
-  private final Mac mac = new WireKey(new byte[WireKey.LENGTH]).newMac();
+  private final Mac mac = new WireKey("", new byte[WireKey.LENGTH]).newMac();
   private final byte[] outer = new byte[BLOCK + WireKey.LENGTH];
   private final byte[] tag = new byte[WireKey.LENGTH];
   private byte[] inner;

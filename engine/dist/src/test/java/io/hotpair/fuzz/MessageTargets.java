@@ -373,7 +373,7 @@ public final class MessageTargets {
     UnsafeBuffer buffer = new UnsafeBuffer(new byte[PeerFrame.MAX_LENGTH]);
     for (PeerMessage message :
         List.of(
-            new PeerMessage.AlignRequest(from, 0, 2, 1, 9),
+            new PeerMessage.AlignRequest(from, 0, 2, 1, 9, 0),
             new PeerMessage.AlignReply(0, from, 2, 1, 9, 1, 8, 1, SkipRow.ABSENT),
             new PeerMessage.CatchUpRequest(from, 0, 2, 1, 9),
             new PeerMessage.OutputsRequest(from, 0, 2, 1, 9),

@@ -54,7 +54,7 @@ import org.agrona.concurrent.status.AtomicLongPosition;
 public final class TransportTargets {
   private static final InetSocketAddress SOURCE =
       new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
-  private static final WireKey KEY = new WireKey(new byte[WireKey.LENGTH]);
+  private static final WireKey KEY = new WireKey("", new byte[WireKey.LENGTH]);
   private static final KnownClient CLIENT =
       new KnownClient("desk", List.of(), List.of(new KnownClient.Owners(1, 9)));
   private static final int MTU = 1_408;

@@ -44,31 +44,6 @@ public record GatewayOptions(
     }
   }
 
-  /** Creates options whose day ends at a time in UTC. */
-  public GatewayOptions(
-      String host,
-      int port,
-      String compId,
-      Set<String> sessions,
-      Set<String> dropCopies,
-      LocalTime dayEnd,
-      GatewayAccess access,
-      SessionOptions sessionOptions) {
-    this(host, port, compId, sessions, dropCopies, dayEnd, access, sessionOptions, ZoneOffset.UTC);
-  }
-
-  /** Creates options with {@link SessionOptions#DEFAULT}, whose day ends at a time in UTC. */
-  public GatewayOptions(
-      String host,
-      int port,
-      String compId,
-      Set<String> sessions,
-      Set<String> dropCopies,
-      LocalTime dayEnd,
-      GatewayAccess access) {
-    this(host, port, compId, sessions, dropCopies, dayEnd, access, SessionOptions.DEFAULT);
-  }
-
   /**
    * Reads the options from these system properties.
    *

@@ -14,6 +14,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.Set;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
@@ -49,7 +50,9 @@ class FixConnectionIT {
                 Set.of("A", "B", "C", "D", "E", "F"),
                 Set.of(),
                 LocalTime.MIDNIGHT,
-                GatewayAccess.OPEN));
+                GatewayAccess.OPEN,
+                SessionOptions.DEFAULT,
+                ZoneOffset.UTC));
     Await.BUSY.until(() -> "a session", gateway::poll, gateway::isOpen);
   }
 

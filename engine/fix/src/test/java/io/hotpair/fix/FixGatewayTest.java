@@ -43,7 +43,9 @@ class FixGatewayTest {
             Set.of("ALICE"),
             Set.of(),
             LocalTime.MIDNIGHT,
-            GatewayAccess.OPEN);
+            GatewayAccess.OPEN,
+            SessionOptions.DEFAULT,
+            ZoneOffset.UTC);
     try (FixGateway gateway = FixGateway.launch(settings, options)) {
       Await.BUSY
           .within(Duration.ofMinutes(1))
@@ -75,7 +77,9 @@ class FixGatewayTest {
             Set.of("ALICE"),
             Set.of(),
             LocalTime.MIDNIGHT,
-            GatewayAccess.OPEN);
+            GatewayAccess.OPEN,
+            SessionOptions.DEFAULT,
+            ZoneOffset.UTC);
     try (TestPair pair =
             TestPair.of(FixService::new)
                 .set(Setting.PATIENCE_FLOOR_US, TestTimeouts.FAILURE_DETECTION_US)

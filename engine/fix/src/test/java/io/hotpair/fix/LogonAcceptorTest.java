@@ -15,6 +15,7 @@ import java.net.Socket;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -49,7 +50,9 @@ class LogonAcceptorTest {
             Set.of("ALICE"),
             Set.of(),
             LocalTime.MIDNIGHT,
-            GatewayAccess.OPEN);
+            GatewayAccess.OPEN,
+            SessionOptions.DEFAULT,
+            ZoneOffset.UTC);
     var listening =
         new LoginAcceptor.Options<>(
             new InetSocketAddress(options.host(), options.port()),

@@ -30,7 +30,6 @@ public final class TopologyBuilder {
   int ownWatchdog;
   long firstSite;
   private List<InetSocketAddress> watchdogs = List.of();
-  private String watchdogHost = "127.0.0.1";
 
   TopologyBuilder(Topology.Mode mode) {
     this.mode = mode;
@@ -165,16 +164,7 @@ public final class TopologyBuilder {
   }
 
   /**
-   * Sets the watchdog's host name or address, which matters only in unicast mode. The default is
-   * 127.0.0.1.
-   */
-  public TopologyBuilder watchdog(String host) {
-    watchdogHost = host;
-    return this;
-  }
-
-  /**
-   * Sets the addresses of several watchdogs. This setting overrides {@link #watchdog}.
+   * Sets the watchdogs' addresses. The default is one watchdog on 127.0.0.1.
    *
    * @param all the unresolved hosts and ports, in takeover order.
    * @param own the index of this process in the list. It matters only if this process is a
@@ -189,7 +179,7 @@ public final class TopologyBuilder {
   List<InetSocketAddress> watchdogs() {
     int port = portBase + Topology.WATCHDOG_ID;
     return watchdogs.isEmpty()
-        ? List.of(InetSocketAddress.createUnresolved(watchdogHost, port))
+        ? List.of(InetSocketAddress.createUnresolved("127.0.0.1", port))
         : watchdogs;
   }
 

@@ -30,15 +30,6 @@ public final class WireKey {
   private final long id;
 
   /**
-   * Creates a cluster key.
-   *
-   * @param secret {@link #LENGTH} unpredictable bytes.
-   */
-  public WireKey(byte[] secret) {
-    this("", secret);
-  }
-
-  /**
    * Creates a client key or a cluster key.
    *
    * @param owner the client's name, or an empty string for a cluster key.

@@ -25,12 +25,7 @@ public final class SharedMemory implements StreamBudget.Memory {
 
   private long claimedBytes;
 
-  /** Call this before the driver creates its directory. */
-  public SharedMemory(Path driverDirectory) {
-    this(driverDirectory, MemoryLimit.NONE);
-  }
-
-  /** Like {@link #SharedMemory(Path)}, for a process whose buffers count towards a limit. */
+  /** Call this before the driver creates its directory. The buffers count towards the limit. */
   public SharedMemory(Path driverDirectory, MemoryLimit limit) {
     this.limit = limit;
     directory = driverDirectory.toFile();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.ChannelUri;
 import io.hotpair.transport.TransportException;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -161,7 +162,7 @@ class ChannelsTest {
             Topology.builder(Topology.Mode.UNICAST)
                 .node(0, "localhost")
                 .node(1, "localhost")
-                .watchdog("localhost")
+                .watchdogs(List.of(InetSocketAddress.createUnresolved("localhost", 20_450)), 0)
                 .build());
     assertEquals(
         List.of("localhost:20460", "localhost:20461"),
@@ -220,7 +221,7 @@ class ChannelsTest {
   }
 
   private static Topology topology(Topology.Mode mode, int... nodes) {
-    TopologyBuilder builder = Topology.builder(mode).portBase(20_400).watchdog("127.0.0.1");
+    TopologyBuilder builder = Topology.builder(mode).portBase(20_400);
     for (int node : nodes) {
       builder.node(node, "127.0.0.1");
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.testing.TestFiles;
+import io.hotpair.transport.memory.MemoryLimit;
 import io.hotpair.transport.memory.SharedMemory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ class DirectoryRepairTest {
     Files.createDirectories(root.resolve("publications"));
     Files.createDirectories(root.resolve("images"));
     Files.writeString(root.resolve("cnc.dat"), "counters");
-    SharedMemory memory = new SharedMemory(root);
+    SharedMemory memory = new SharedMemory(root, MemoryLimit.NONE);
     memory.claim(3 << 10);
     repair = new DirectoryRepair(directory, memory, events::add);
     repair.start();

@@ -21,7 +21,7 @@ public class DatagramSealTest {
   public static WireKey key(int seed) {
     byte[] secret = new byte[WireKey.LENGTH];
     new Random(seed).nextBytes(secret);
-    return new WireKey(secret);
+    return new WireKey("", secret);
   }
 
   private static byte[] frame(int length) {

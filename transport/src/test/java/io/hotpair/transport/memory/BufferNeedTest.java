@@ -156,7 +156,7 @@ class BufferNeedTest {
       throws Exception {
     mount(96);
     try (Group group = new Group(TOPOLOGY)) {
-      List<WireKey> keys = List.of(new WireKey(new byte[WireKey.LENGTH]));
+      List<WireKey> keys = List.of(new WireKey("", new byte[WireKey.LENGTH]));
       group.useKeys(hasKey ? () -> keys : null);
       TestClient served = new TestClient(group);
       Aeron greedy = group.driver("greedy").aeron();
@@ -233,7 +233,8 @@ class BufferNeedTest {
   void shouldCountOtherDriversAndOtherFiles() throws Exception {
     mount(64);
     Path foreign = Files.write(memory.resolve("foreign"), new byte[1 << 20]);
-    SharedMemory own = new SharedMemory(Files.createDirectory(memory.resolve("hotpair-own")));
+    SharedMemory own =
+        new SharedMemory(Files.createDirectory(memory.resolve("hotpair-own")), MemoryLimit.NONE);
     own.claim(5 << 20);
     BufferNeed need = BufferNeed.ofClient(TOPOLOGY);
     MediaDriverLauncher other = launch(need);

@@ -44,7 +44,14 @@ class BackupTest extends BackupFixture {
     node.runTo(30).snapshot().runTo(40).snapshot().appendUncommitted();
     BackupContext context = node.backupContext(backup);
     context.positions =
-        path -> Optional.of(new NodePosition(35, node.outputs.lastSequence(), FakeNode.timeOf(35)));
+        path ->
+            Optional.of(
+                new NodePosition(
+                    35,
+                    node.outputs.lastSequence(),
+                    FakeNode.timeOf(35),
+                    NodePosition.UNKNOWN,
+                    NodePosition.UNKNOWN));
 
     assertEquals(ranges(1, 35), FakeNode.run(context).restorable());
 
@@ -330,7 +337,9 @@ class BackupTest extends BackupFixture {
     context.positions = node.currentAfter(Duration.ofSeconds(90));
     FakeNode.run(context);
 
-    context.positions = path -> Optional.of(new NodePosition(10, 0, null));
+    context.positions =
+        path ->
+            Optional.of(new NodePosition(10, 0, null, NodePosition.UNKNOWN, NodePosition.UNKNOWN));
     assertRefused("is cut off", () -> FakeNode.run(context));
 
     assertRestores(10, from(backup).toTime(FakeNode.timeOf(100)));
@@ -415,7 +424,9 @@ class BackupTest extends BackupFixture {
   void shouldCopyFromANodeThatIsCutOffButNeitherSucceedNorExpireHistory() {
     node.runTo(10).backUp(backup);
     BackupContext context = node.runTo(20).snapshot().backupContext(backup).keep(Duration.ZERO);
-    context.positions = path -> Optional.of(new NodePosition(20, 0, null));
+    context.positions =
+        path ->
+            Optional.of(new NodePosition(20, 0, null, NodePosition.UNKNOWN, NodePosition.UNKNOWN));
 
     assertRefused("valid up to sequence 20", () -> FakeNode.run(context));
 
@@ -442,7 +453,11 @@ class BackupTest extends BackupFixture {
     // A fixed build has applied record 10 without the output that the earlier build left in the
     // log.
     BackupContext context = node.runTo(10).backupContext(backup);
-    context.positions = path -> Optional.of(new NodePosition(10, 6, FakeNode.timeOf(10)));
+    context.positions =
+        path ->
+            Optional.of(
+                new NodePosition(
+                    10, 6, FakeNode.timeOf(10), NodePosition.UNKNOWN, NodePosition.UNKNOWN));
 
     FakeNode.run(context);
 

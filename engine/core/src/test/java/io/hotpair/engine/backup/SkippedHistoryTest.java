@@ -44,7 +44,11 @@ class SkippedHistoryTest extends BackupFixture {
   void shouldCopyOnlyTheOutputsOfASkippedRecordThatTheNodeCounts(int call, long counted) {
     node.runTo(10).journal.storeSkips(new SkipTable(List.of(new Skip(1, 10, call))));
     BackupContext context = node.backupContext(backup);
-    context.positions = path -> Optional.of(new NodePosition(10, counted, FakeNode.timeOf(10)));
+    context.positions =
+        path ->
+            Optional.of(
+                new NodePosition(
+                    10, counted, FakeNode.timeOf(10), NodePosition.UNKNOWN, NodePosition.UNKNOWN));
 
     FakeNode.run(context);
 

@@ -7,6 +7,7 @@ import io.hotpair.engine.internal.host.Host;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import io.hotpair.transport.frame.FrameRejections;
 import io.hotpair.transport.streams.ClientTransport;
+import io.hotpair.transport.streams.SharedStreams;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
@@ -36,7 +37,8 @@ class SessionCheckTest {
                   (node, status, id, number, sequence, buffer, at, length) ->
                       received.add(id + " " + status),
                   new FrameRejections(),
-                  pair.cluster())) {
+                  pair.cluster(),
+                  SharedStreams.Users.SESSION)) {
         int stream = client.responseStreamId();
         String channel = client.responseChannel();
         repeatUntil(

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.watchdog.FileRegister;
+import io.hotpair.engine.internal.watchdog.TestRegisters;
 import io.hotpair.engine.process.FreePorts;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -36,7 +37,7 @@ class RegisterErrorsTest {
   @BeforeEach
   void createRegister() {
     register = directory.resolve("register");
-    FileRegister.create(register, "hotpair", NODES);
+    TestRegisters.create(register, "hotpair", NODES);
   }
 
   @Test
@@ -47,7 +48,7 @@ class RegisterErrorsTest {
 
   @Test
   void shouldRefuseToLeaveOutANodeThatTheRegisterNeeds() {
-    try (FileRegister first = FileRegister.open(register, "hotpair", NODES)) {
+    try (FileRegister first = TestRegisters.open(register, "hotpair", NODES)) {
       assertTrue(first.compareAndSet(0, new View(1, 1, 1, List.of(new Member(1, 1))), List.of()));
     }
     assertRefused(
@@ -90,7 +91,7 @@ class RegisterErrorsTest {
 
   @Test
   void shouldRefuseARegisterThatAnotherWatchdogUses() {
-    try (FileRegister other = FileRegister.open(register, "hotpair", NODES)) {
+    try (FileRegister other = TestRegisters.open(register, "hotpair", NODES)) {
       assertEquals("hotpair", other.cluster());
       assertRefused(watchdog(), "is in use");
     }

@@ -1,7 +1,5 @@
 package io.hotpair.engine.internal.snapshot;
 
-import io.hotpair.engine.kernel.model.Capacities;
-import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.Limit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -25,10 +23,6 @@ final class FrameWriter {
   private long frames;
   private long written;
   private long forced;
-
-  FrameWriter(Disk.OpenFile file, Pacer pacer) {
-    this(file, pacer, Capacities.PRODUCTION.get(Capacity.SNAPSHOT_FSYNC_BYTES));
-  }
 
   FrameWriter(Disk.OpenFile file, Pacer pacer, Limit fsyncBytes) {
     this.fsyncBytes = fsyncBytes;

@@ -25,15 +25,10 @@ import org.jspecify.annotations.Nullable;
 public record NodePosition(
     long applied, long outputs, @Nullable Instant currentAt, long firstRecord, long firstOutput) {
   /** Makes whatever a node's directory lacks count as pruned. */
-  private static final long UNKNOWN = Long.MAX_VALUE;
+  public static final long UNKNOWN = Long.MAX_VALUE;
 
   private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
   private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
-
-  /** Creates the position of a node that does not publish where its logs begin. */
-  public NodePosition(long applied, long outputs, @Nullable Instant currentAt) {
-    this(applied, outputs, currentAt, UNKNOWN, UNKNOWN);
-  }
 
   /**
    * Reads the position from the counters of the node that is running in a directory. The counters

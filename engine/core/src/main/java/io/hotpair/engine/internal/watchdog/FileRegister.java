@@ -56,11 +56,6 @@ public final class FileRegister implements Register, AutoCloseable {
     this.finder = finder;
   }
 
-  /** Creates the register of a new cluster, without recording the host's address. */
-  public static void create(Path file, String cluster, SortedSet<Integer> nodeIds) {
-    create(file, cluster, nodeIds, finder("", false));
-  }
-
   /**
    * Atomically creates the register of a new cluster, with view version 0.
    *
@@ -125,11 +120,6 @@ public final class FileRegister implements Register, AutoCloseable {
     } catch (RegisterException e) {
       return false; // The file is in use or unreadable.
     }
-  }
-
-  /** Opens a register, without taking the host's address into account. */
-  public static FileRegister open(Path file, String cluster, SortedSet<Integer> nodeIds) {
-    return open(file, cluster, nodeIds, finder("", false));
   }
 
   /**

@@ -13,6 +13,7 @@ import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.transport.channel.Topology;
 import io.hotpair.transport.frame.FrameRejections;
 import io.hotpair.transport.streams.ClientTransport;
+import io.hotpair.transport.streams.SharedStreams;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Connects a link's subscriber to its source, through the node's own media driver. */
@@ -34,13 +35,14 @@ final class LinkWire implements AutoCloseable {
             source.settings().get(Setting.CLUSTER),
             this::onReply,
             (handler, cluster) ->
-                ClientTransport.launchFollower(
+                ClientTransport.launch(
                     aeron,
                     Host.of(source.settings()).topology(),
                     responseHost(source.settings(), node),
                     handler,
                     new FrameRejections(),
-                    cluster));
+                    cluster,
+                    SharedStreams.Users.LINK));
     subscriber = new LinkSubscriber(followerId, source.stream(), wire);
   }
 

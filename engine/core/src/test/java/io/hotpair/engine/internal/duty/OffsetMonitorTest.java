@@ -6,6 +6,7 @@ import io.hotpair.engine.events.Notice;
 import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.transport.channel.Topology;
+import java.net.InetSocketAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +20,7 @@ class OffsetMonitorTest {
           Topology.builder(Topology.Mode.UNICAST)
               .node(0, "london")
               .node(1, "paris")
-              .watchdog("rome")
+              .watchdogs(List.of(InetSocketAddress.createUnresolved("rome", 20_000)), 0)
               .build(),
           100_000);
   private long nowNs = System.nanoTime();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.hotpair.engine.events.Notice;
 import io.hotpair.engine.events.Notices;
 import io.hotpair.transport.channel.Topology;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ final class ClockNoticesTest {
           Topology.builder(Topology.Mode.UNICAST)
               .node(0, "london")
               .node(1, "paris")
-              .watchdog("rome")
+              .watchdogs(List.of(InetSocketAddress.createUnresolved("rome", 20_000)), 0)
               .build());
   private long nowNs = System.nanoTime();
 

@@ -167,7 +167,7 @@ class LivenessServerTest {
 
   @Test
   void shouldAcceptOnlyNodesWithTheKey() throws IOException {
-    keys = new KeyRing(List.of(new WireKey(new byte[WireKey.LENGTH])));
+    keys = new KeyRing(List.of(new WireKey("", new byte[WireKey.LENGTH])));
     node = node(3, 17);
     listen();
     runUntil(() -> heard.equals(List.of("3.17 held")));

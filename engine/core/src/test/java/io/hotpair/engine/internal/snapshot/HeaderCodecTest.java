@@ -3,6 +3,8 @@ package io.hotpair.engine.internal.snapshot;
 import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.journal.record.EpochTable;
@@ -39,7 +41,9 @@ class HeaderCodecTest {
     SnapshotHeader header = new SnapshotHeader("cluster", "service", epochs, epochs, 0, 0, table);
     Path path = directory.resolve("snapshot");
     try (Disk.OpenFile file = LocalDisk.INSTANCE.create(path)) {
-      FrameWriter writer = new FrameWriter(file, Pacer.none());
+      FrameWriter writer =
+          new FrameWriter(
+              file, Pacer.none(), Capacities.PRODUCTION.get(Capacity.SNAPSHOT_FSYNC_BYTES));
       new HeaderCodec().writeHeader(header, writer);
       writer.flush();
     }

@@ -3,6 +3,8 @@ package io.hotpair.engine.internal.snapshot;
 import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.SnapshotException;
@@ -36,7 +38,9 @@ class StatedLengthTest {
     frame.putInt(header.limit(), length, ByteOrder.LITTLE_ENDIAN);
     Path path = directory.resolve("snapshot");
     try (Disk.OpenFile file = LocalDisk.INSTANCE.create(path)) {
-      FrameWriter writer = new FrameWriter(file, Pacer.none());
+      FrameWriter writer =
+          new FrameWriter(
+              file, Pacer.none(), Capacities.PRODUCTION.get(Capacity.SNAPSHOT_FSYNC_BYTES));
       writer.frame(FrameKind.HEADER, frame, 0, frame.capacity());
       writer.flush();
     }

@@ -49,10 +49,10 @@ class NodePositionTest {
   @Test
   void shouldWaitForABusyObserverButNotForOneThatIsFarBehind() {
     assertEquals(
-        new NodePosition(4, 0, CLUSTER_TIME),
+        new NodePosition(4, 0, CLUSTER_TIME, NodePosition.UNKNOWN, NodePosition.UNKNOWN),
         await("observer", step -> Map.of(CounterName.APPLIED, step, COMMITTED, step + 3)));
     assertEquals(
-        new NodePosition(50, 0, null),
+        new NodePosition(50, 0, null, NodePosition.UNKNOWN, NodePosition.UNKNOWN),
         await("observer", step -> Map.of(CounterName.APPLIED, step, COMMITTED, 1000L)));
     assertNull(await("catching up", step -> Map.of()).currentAt());
   }
@@ -60,7 +60,7 @@ class NodePositionTest {
   @Test
   void shouldWaitOnThePrimaryForRecordsThatTheStandbyMayHaveAnswered() {
     assertEquals(
-        new NodePosition(9, 0, CLUSTER_TIME),
+        new NodePosition(9, 0, CLUSTER_TIME, NodePosition.UNKNOWN, NodePosition.UNKNOWN),
         await(
             "primary",
             step ->

@@ -37,11 +37,11 @@ class FileRegisterTest {
   @BeforeEach
   void create() {
     file = directory.resolve("register");
-    FileRegister.create(file, "demo", NODES);
+    TestRegisters.create(file, "demo", NODES);
   }
 
   private FileRegister open() {
-    return FileRegister.open(file, "demo", NODES);
+    return TestRegisters.open(file, "demo", NODES);
   }
 
   private String refusal() {
@@ -122,12 +122,12 @@ class FileRegisterTest {
       members.add(new Member(i, Long.MAX_VALUE - i));
     }
     Path big = directory.resolve("big");
-    FileRegister.create(big, "demo", many);
+    TestRegisters.create(big, "demo", many);
     View view = new View(1, 1, 0, members);
-    try (FileRegister register = FileRegister.open(big, "demo", many)) {
+    try (FileRegister register = TestRegisters.open(big, "demo", many)) {
       assertTrue(register.compareAndSet(0, view, List.of()));
     }
-    try (FileRegister register = FileRegister.open(big, "demo", many)) {
+    try (FileRegister register = TestRegisters.open(big, "demo", many)) {
       assertEquals(view, register.read());
     }
   }
@@ -298,7 +298,7 @@ class FileRegisterTest {
   @Test
   void shouldRefuseAMissingFileAndAnotherCluster() throws IOException {
     assertTrue(
-        assertThrows(RegisterException.class, () -> FileRegister.open(file, "prod", NODES))
+        assertThrows(RegisterException.class, () -> TestRegisters.open(file, "prod", NODES))
             .getMessage()
             .contains("belongs to cluster 'demo', not to 'prod'"));
   }
@@ -307,16 +307,16 @@ class FileRegisterTest {
   void shouldBeEmptyWhereItIsMissingUntilItTakesOver() throws IOException {
     Files.delete(file);
     View view = new View(7, 3, 1, List.of(new Member(1, 5)));
-    FileRegister.open(file, "demo", NODES).close();
+    TestRegisters.open(file, "demo", NODES).close();
     assertFalse(Files.exists(file), "nothing was in it");
-    try (FileRegister register = FileRegister.open(file, "demo", NODES)) {
+    try (FileRegister register = TestRegisters.open(file, "demo", NODES)) {
       assertTrue(register.isMoved());
       assertEquals(0, register.id());
       assertEquals(0, register.clusterId());
       register.takeOver(9, 77, view, List.of(), ClusterMetadata.NEW);
       assertFalse(register.isMoved());
     }
-    try (FileRegister register = FileRegister.open(file, "demo", NODES)) {
+    try (FileRegister register = TestRegisters.open(file, "demo", NODES)) {
       assertFalse(register.isMoved());
       assertEquals(9, register.id());
       assertEquals(77, register.clusterId());
@@ -329,7 +329,7 @@ class FileRegisterTest {
     write(FIRST);
     byte[] before = Files.readAllBytes(file);
     String message =
-        assertThrows(RegisterException.class, () -> FileRegister.create(file, "demo", NODES))
+        assertThrows(RegisterException.class, () -> TestRegisters.create(file, "demo", NODES))
             .getMessage();
     assertTrue(message.contains(file + " exists already"), message);
     assertTrue(Arrays.equals(before, Files.readAllBytes(file)));
@@ -338,11 +338,11 @@ class FileRegisterTest {
   @Test
   void shouldRefuseNonsenseNamesAndNodes() {
     Path other = directory.resolve("other");
-    assertThrows(IllegalArgumentException.class, () -> FileRegister.create(other, "", NODES));
+    assertThrows(IllegalArgumentException.class, () -> TestRegisters.create(other, "", NODES));
     assertThrows(
-        IllegalArgumentException.class, () -> FileRegister.create(other, "x".repeat(65), NODES));
+        IllegalArgumentException.class, () -> TestRegisters.create(other, "x".repeat(65), NODES));
     assertThrows(
-        IllegalArgumentException.class, () -> FileRegister.create(other, "x", new TreeSet<>()));
+        IllegalArgumentException.class, () -> TestRegisters.create(other, "x", new TreeSet<>()));
     assertFalse(Files.exists(other));
   }
 
@@ -358,7 +358,7 @@ class FileRegisterTest {
   @Test
   void shouldFinishACreationThatWasCutOff() throws IOException {
     Files.move(file, directory.resolve("register.new"));
-    FileRegister.create(file, "demo", NODES);
+    TestRegisters.create(file, "demo", NODES);
     assertEquals(View.NONE, readAgain());
   }
 

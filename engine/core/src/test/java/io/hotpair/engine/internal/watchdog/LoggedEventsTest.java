@@ -54,9 +54,9 @@ class LoggedEventsTest {
   }
 
   private LoggedEvents startWith(View view) {
-    FileRegister.create(file, "demo", NODES);
+    TestRegisters.create(file, "demo", NODES);
     if (view.version() > 0) {
-      try (FileRegister earlier = FileRegister.open(file, "demo", NODES)) {
+      try (FileRegister earlier = TestRegisters.open(file, "demo", NODES)) {
         earlier.compareAndSet(0, view, List.of());
       }
     }
@@ -65,7 +65,7 @@ class LoggedEventsTest {
 
   /** As one of two watchdogs, which may wait without a register. */
   private LoggedEvents start() {
-    register = FileRegister.open(file, "demo", NODES);
+    register = TestRegisters.open(file, "demo", NODES);
     AtomicCounter any = new AtomicCounter(new UnsafeBuffer(ByteBuffer.allocateDirect(128)), 0);
     return new LoggedEvents(
         log,

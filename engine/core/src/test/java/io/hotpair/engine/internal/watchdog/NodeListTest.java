@@ -34,14 +34,14 @@ class NodeListTest {
   @BeforeEach
   void create() {
     file = directory.resolve("register");
-    FileRegister.create(file, "demo", new TreeSet<>(List.of(1, 2, 3)));
+    TestRegisters.create(file, "demo", new TreeSet<>(List.of(1, 2, 3)));
     try (FileRegister register = open(file, 1, 2, 3)) {
       assertTrue(register.compareAndSet(0, VIEW, List.of(FORMER)));
     }
   }
 
   private static FileRegister open(Path register, Integer... nodeIds) {
-    return FileRegister.open(register, "demo", new TreeSet<>(List.of(nodeIds)));
+    return TestRegisters.open(register, "demo", new TreeSet<>(List.of(nodeIds)));
   }
 
   private static String refusal(Path register, Integer... nodeIds) {

@@ -39,8 +39,8 @@ class OperatorQueueTest {
   @BeforeEach
   void open() {
     Path file = directory.resolve("register");
-    FileRegister.create(file, "demo", NODES);
-    register = FileRegister.open(file, "demo", NODES);
+    TestRegisters.create(file, "demo", NODES);
+    register = TestRegisters.open(file, "demo", NODES);
     protocol =
         new WatchdogProtocol(
             register,

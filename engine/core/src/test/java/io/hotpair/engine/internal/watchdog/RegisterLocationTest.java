@@ -63,7 +63,7 @@ class RegisterLocationTest {
   @Test
   void shouldHaveIdsOfItsOwnThatStay() {
     Path other = directory.resolve("b/register");
-    FileRegister.create(other, "demo", NODES);
+    TestRegisters.create(other, "demo", NODES);
     try (FileRegister one = open(file);
         FileRegister two = open(other)) {
       assertNotEquals(0, one.clusterId());

@@ -27,10 +27,10 @@ class RegisterLockIT {
   @Test
   void shouldKeepOtherProcessesOutWhileThisOneReadsCopiesAndOpensItsFile() throws Exception {
     Path file = directory.resolve("register");
-    FileRegister.create(file, "demo", NODES);
-    try (FileRegister register = FileRegister.open(file, "demo", NODES)) {
+    TestRegisters.create(file, "demo", NODES);
+    try (FileRegister register = TestRegisters.open(file, "demo", NODES)) {
       Files.copy(file, directory.resolve("copy"));
-      assertThrows(RegisterException.class, () -> FileRegister.open(file, "demo", NODES));
+      assertThrows(RegisterException.class, () -> TestRegisters.open(file, "demo", NODES));
       String refusal = openElsewhere(file);
       assertContains(refusal, "in use", "process " + ProcessHandle.current().pid());
       assertEquals(NODES, register.nodeIds());
@@ -46,7 +46,7 @@ class RegisterLockIT {
 
   /** The entry point of the second process. */
   public static void main(String[] arguments) {
-    try (FileRegister register = FileRegister.open(Path.of(arguments[0]), "demo", NODES)) {
+    try (FileRegister register = TestRegisters.open(Path.of(arguments[0]), "demo", NODES)) {
       System.out.print(register.cluster().equals("demo") ? "opened" : "another one");
     } catch (RegisterException e) {
       System.out.print(e.getMessage());

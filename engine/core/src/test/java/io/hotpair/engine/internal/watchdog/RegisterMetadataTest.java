@@ -41,11 +41,11 @@ class RegisterMetadataTest {
   @BeforeEach
   void create() {
     file = directory.resolve("register");
-    FileRegister.create(file, "demo", NODES);
+    TestRegisters.create(file, "demo", NODES);
   }
 
   private static FileRegister open(Path path) {
-    return FileRegister.open(path, "demo", NODES);
+    return TestRegisters.open(path, "demo", NODES);
   }
 
   private static StorageIdentity storage(int nodeId, int boot, String address) {

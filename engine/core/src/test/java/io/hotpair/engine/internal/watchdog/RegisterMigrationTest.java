@@ -65,7 +65,7 @@ class RegisterMigrationTest {
   }
 
   private FileRegister open() {
-    return FileRegister.open(file, "hotpair", NODES);
+    return TestRegisters.open(file, "hotpair", NODES);
   }
 
   @Test
@@ -135,7 +135,7 @@ class RegisterMigrationTest {
 
   @Test
   void shouldNotTouchTheRegisterOfAnotherCluster() throws IOException {
-    assertThrows(RegisterException.class, () -> FileRegister.open(file, "other", NODES));
+    assertThrows(RegisterException.class, () -> TestRegisters.open(file, "other", NODES));
     assertArrayEquals(old, Files.readAllBytes(file));
   }
 

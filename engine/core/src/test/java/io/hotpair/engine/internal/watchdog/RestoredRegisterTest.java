@@ -46,7 +46,8 @@ class RestoredRegisterTest {
     RestoredRegister.create(WatchdogSettings.read(settings), 7, 1, site);
 
     try (FileRegister register =
-        FileRegister.open(directory.resolve("register"), "demo", new TreeSet<>(List.of(0, 1, 2)))) {
+        TestRegisters.open(
+            directory.resolve("register"), "demo", new TreeSet<>(List.of(0, 1, 2)))) {
       assertEquals(
           members, register.read().members().stream().map(Member::nodeId).toList().toString());
     }

@@ -119,7 +119,7 @@ class WatchdogTest {
     rig.watchdog.close();
     rig.log.close();
     try (FileRegister register =
-        FileRegister.open(directory.resolve("register"), "demo", TOPOLOGY.nodeIds())) {
+        TestRegisters.open(directory.resolve("register"), "demo", TOPOLOGY.nodeIds())) {
       assertEquals(view(4, 2, b, again), register.read());
     }
     String events = Files.readString(rig.log.file());
@@ -202,7 +202,7 @@ class WatchdogTest {
     assertEquals(View.NONE, own.view());
     own.close();
     assertTrue(own.force(0).isCompletedExceptionally());
-    FileRegister.open(directory.resolve("own/register"), "demo", TOPOLOGY.nodeIds()).close();
+    TestRegisters.open(directory.resolve("own/register"), "demo", TOPOLOGY.nodeIds()).close();
   }
 
   @Test

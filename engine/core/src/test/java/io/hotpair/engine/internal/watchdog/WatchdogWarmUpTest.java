@@ -26,7 +26,7 @@ class WatchdogWarmUpTest {
 
   @Test
   void shouldReplaceThePrimaryAgainAndAgainAndLeaveTheRegisterAlone() throws IOException {
-    FileRegister.create(register(), "demo", new TreeSet<>(Set.of(0, 1)));
+    TestRegisters.create(register(), "demo", new TreeSet<>(Set.of(0, 1)));
     byte[] before = Files.readAllBytes(register());
     Set<Path> filesBefore = files();
     View last = WatchdogWarmUp.run(register(), new WatchdogTimings(), Long.MAX_VALUE);

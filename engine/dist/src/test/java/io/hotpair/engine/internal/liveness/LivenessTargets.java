@@ -10,7 +10,7 @@ import java.util.List;
 /** Fuzz target for the first message on a liveness connection. */
 public final class LivenessTargets {
   private static final long CLUSTER_ID = 7;
-  private static final WireKey KEY = new WireKey(new byte[WireKey.LENGTH]);
+  private static final WireKey KEY = new WireKey("", new byte[WireKey.LENGTH]);
   private static final ByteBuffer NONCE = ByteBuffer.allocate(Hello.NONCE_LENGTH);
 
   private LivenessTargets() {}

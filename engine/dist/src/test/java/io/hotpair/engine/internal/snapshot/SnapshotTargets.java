@@ -1,5 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.SnapshotException;
@@ -75,7 +77,9 @@ public final class SnapshotTargets {
   private static Path frame(List<byte[]> bodies) throws IOException {
     Path path = Path.of("snapshot");
     try (Disk.OpenFile file = LocalDisk.INSTANCE.create(path)) {
-      FrameWriter writer = new FrameWriter(file, Pacer.none());
+      FrameWriter writer =
+          new FrameWriter(
+              file, Pacer.none(), Capacities.PRODUCTION.get(Capacity.SNAPSHOT_FSYNC_BYTES));
       for (byte[] body : bodies) {
         if (body.length > 0) {
           int kind = writer.frames() == 0 ? FrameKind.HEADER : FrameKind.STATE;

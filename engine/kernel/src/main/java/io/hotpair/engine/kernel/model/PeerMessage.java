@@ -31,11 +31,7 @@ public sealed interface PeerMessage {
    */
   record AlignRequest(
       Member from, int toId, long epoch, long lastEpoch, long lastSequence, int skipIndex)
-      implements PeerMessage {
-    public AlignRequest(Member from, int toId, long epoch, long lastEpoch, long lastSequence) {
-      this(from, toId, epoch, lastEpoch, lastSequence, 0);
-    }
-  }
+      implements PeerMessage {}
 
   /**
    * The primary's response to an {@link AlignRequest}. An unsolicited reply reports only how far

@@ -13,7 +13,7 @@ import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.FollowedRegister;
 import io.hotpair.engine.kernel.node.membership.StoredRegister;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
-import io.hotpair.engine.kernel.node.ring.OperationRing;
+import io.hotpair.engine.kernel.node.ring.TestRings;
 import io.hotpair.engine.kernel.state.LossField;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -127,7 +127,7 @@ class ViewChangeTest implements StoredRegister.Store {
   /** The standby is silent, so nothing commits and no slot is freed. */
   @Test
   void shouldFitTheEpochAndItsRulesIntoARingThatOldRecordsFill() {
-    int records = (int) new OperationRing(LonePrimary.RING_SIZE, 512).freeForRecords();
+    int records = (int) TestRings.of(LonePrimary.RING_SIZE, 512).freeForRecords();
     writeOldEpoch(1, records - 1);
     try (LonePrimary primary = open(new ScriptedService(), LossField.NONE, SiteState.STEADY)) {
       primary.lead(2, BOTH);

@@ -77,7 +77,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
                 .blockBytes(1 << 20)
                 .segmentMaxRecords(SEGMENT_RECORDS)
                 .minFreeBytes(0));
-    log = new OutputLog(journal, 0, Assertions::fail);
+    log = new OutputLog(journal, 0, Assertions::fail, Capacities.PRODUCTION);
     state = new ReplicatedState(this, this, 8);
     state.onRules(new RuleVersions(ReplicatedState.RULES, 1));
     streams = state.outputStreams();
@@ -320,7 +320,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
           sender.get().onFollow(duringSearch.get());
           sender.get().poll(0, true, null);
         };
-    log = new OutputLog(onEachCursor(interruption), 0, Assertions::fail);
+    log = new OutputLog(onEachCursor(interruption), 0, Assertions::fail, Capacities.PRODUCTION);
     log.start(COUNT);
     sender.set(newSender());
     sender.get().onFollow(request(1, 0));

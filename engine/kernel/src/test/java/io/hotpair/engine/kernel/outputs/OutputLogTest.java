@@ -51,7 +51,7 @@ class OutputLogTest {
                 .nodeId(0)
                 .blockBytes(1 << 20)
                 .minFreeBytes(0));
-    log = new OutputLog(journal, lastRecord, corruptions::add);
+    log = new OutputLog(journal, lastRecord, corruptions::add, Capacities.PRODUCTION);
   }
 
   @AfterEach
@@ -225,7 +225,7 @@ class OutputLogTest {
                   }
                   default -> throw new AssertionError("the replay calls " + method);
                 });
-    log = new OutputLog(pruning, lastRecord, corruptions::add);
+    log = new OutputLog(pruning, lastRecord, corruptions::add, Capacities.PRODUCTION);
 
     make(1, 20, 3);
 
@@ -338,7 +338,7 @@ class OutputLogTest {
                 journal.prune(20);
               }
             });
-    log = new OutputLog(pruning, 0, corruptions::add);
+    log = new OutputLog(pruning, 0, corruptions::add, Capacities.PRODUCTION);
 
     make(1, 1, 3);
 

@@ -62,7 +62,7 @@ class SubscriberLimitTest implements AnswerOutput, AnswerChannel, EmptySnapshots
     sender =
         new OutputSender(
             state.outputStreams(),
-            new OutputLog(journal, 0, Assertions::fail),
+            new OutputLog(journal, 0, Assertions::fail, Capacities.PRODUCTION),
             (streamId, channel) -> this,
             late,
             LinkHolds.NONE,

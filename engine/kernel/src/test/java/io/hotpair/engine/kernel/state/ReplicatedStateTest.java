@@ -11,6 +11,7 @@ import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.RingSlot;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
+import io.hotpair.engine.kernel.node.ring.TestRings;
 import io.hotpair.engine.service.HistoryLoss;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
@@ -152,7 +153,7 @@ class ReplicatedStateTest {
     Recorder service = new Recorder();
     ReplicatedState state = new ReplicatedState(service, AnswerOutput.NONE, 8);
     service.calls.clear();
-    OperationRing ring = new OperationRing(1024, 512);
+    OperationRing ring = TestRings.of(1024, 512);
     new SlotPublisher(ring).rules(RULES, state.rules(), new byte[0], 8, 7);
     RingSlot slot = ring.slot(ring.lastPublished());
     BytesOperation record = new BytesOperation().wrap(slot.buffer(), slot.offset(), slot.length());

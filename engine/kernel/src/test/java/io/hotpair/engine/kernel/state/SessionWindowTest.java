@@ -8,6 +8,7 @@ import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.RingSlot;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
+import io.hotpair.engine.kernel.node.ring.TestRings;
 import io.hotpair.engine.service.CloseReason;
 import io.hotpair.journal.sbe.NameAction;
 import io.hotpair.testing.EmptySnapshots;
@@ -22,7 +23,7 @@ class SessionWindowTest {
   private static final int SMALL = 4;
   private static final int LARGE = 128;
 
-  private final OperationRing ring = new OperationRing(1024, 512);
+  private final OperationRing ring = TestRings.of(1024, 512);
   private final SlotPublisher records = new SlotPublisher(ring);
   private ReplicatedState state = newState();
 

@@ -48,11 +48,6 @@ public final class SimulationReport {
     return sorted;
   }
 
-  /** Returns the number of seeds that have run. */
-  public synchronized long seeds() {
-    return seeds;
-  }
-
   /** Returns a digest of the traces of all runs. It does not depend on the order of the runs. */
   public synchronized long digest() {
     return digest;

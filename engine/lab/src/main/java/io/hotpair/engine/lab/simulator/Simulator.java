@@ -60,12 +60,7 @@ public final class Simulator {
     return run(seed, options, limits, null, BugInjector.NONE, events);
   }
 
-  /** Runs one seed with one watchdog and an optional injected bug. */
-  static SimRunResult run(
-      long seed, int nodes, Set<Fault> faults, BugInjector injector, int events) {
-    return run(seed, nodes, 1, faults, injector, events);
-  }
-
+  /** Runs one seed with an optional injected bug. */
   static SimRunResult run(
       long seed, int nodes, int watchdogs, Set<Fault> faults, BugInjector injector, int events) {
     SimulationOptions options =

@@ -30,7 +30,7 @@ class NamedClientTest {
   void shouldApplyEachRequestOnceAcrossRestarts() {
     for (long run = 0; run < RUNS; run++) {
       long seed = run * SimRun.ONE_WITH_A_NAME + SimRun.SEED_WITH_A_NAME;
-      SimRunResult result = Simulator.run(seed, 2, FAULTS, BugInjector.NONE, 0);
+      SimRunResult result = Simulator.run(seed, 2, 1, FAULTS, BugInjector.NONE, 0);
       assertFalse(result.isFailed(), () -> result.seed() + ": " + result.violation());
     }
   }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.lab.simulator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.plan.RunKind;
@@ -37,7 +38,8 @@ class SeedRunsTest {
       runs.startEarly(queue, 1);
       queue.drain();
       assertEquals(List.of(), seeds);
-      assertEquals(2, runs.finish(queue).seeds());
+      String summary = runs.finish(queue).summary();
+      assertTrue(summary.startsWith("2 runs, 0 failed"), summary);
     }
     assertEquals(List.of(3L, 4L), seeds);
   }

@@ -14,7 +14,7 @@ import io.hotpair.engine.lab.simulator.cluster.SimWatchdog;
 import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.plan.RunKind;
 import io.hotpair.engine.lab.simulator.plan.SimulationOptions;
-import io.hotpair.engine.lab.simulator.scripts.Scenarios;
+import io.hotpair.engine.lab.simulator.scripts.TestScenarios;
 import io.hotpair.engine.lab.simulator.service.UserService;
 import java.util.HashMap;
 import java.util.List;
@@ -188,7 +188,7 @@ class SimulationTest {
   void shouldReportTheOutputsThatACorruptLogHasLost() {
     Focus focus =
         Focus.detectedBy("outputs-are-kept", Fault.SNAPSHOT)
-            .scenario(Scenarios::corruptTheOnlyOutputLog);
+            .scenario(TestScenarios::corruptTheOnlyOutputLog);
     long gaps = 0;
     for (long seed = 1; seed <= QUICK_SEEDS && gaps == 0; seed++) {
       SimRunResult result = Simulator.run(seed, focus, BugInjector.NONE);
@@ -277,14 +277,14 @@ class SimulationTest {
             throw new IllegalStateException("a fault of the watchdog");
           }
         };
-    SimRunResult result = Simulator.run(7, 3, Fault.all(), thrower, 0);
+    SimRunResult result = Simulator.run(7, 3, 1, Fault.all(), thrower, 0);
     assertEquals("nobody-fails", result.violation().invariant());
     assertTrue(result.violation().getMessage().contains("a fault of the watchdog at "));
   }
 
   @Test
   void shouldGiveTheSameDigestWithAndWithoutATextTrace() {
-    SimRunResult kept = Simulator.run(7, 3, Fault.all(), BugInjector.NONE, EVENTS);
+    SimRunResult kept = Simulator.run(7, 3, 1, Fault.all(), BugInjector.NONE, EVENTS);
     SimulationReport report = Simulator.run(new SeedRange(7, 1, 1, true), options(3), result -> {});
     assertEquals(EVENTS, kept.trace().size());
     assertEquals(Mix.of(7, kept.traceDigest()), report.digest());
@@ -293,8 +293,8 @@ class SimulationTest {
   @Test
   void shouldGiveDifferentTracesForDifferentSeeds() {
     assertNotEquals(
-        Simulator.run(1, 2, Fault.all(), BugInjector.NONE, 0).traceDigest(),
-        Simulator.run(2, 2, Fault.all(), BugInjector.NONE, 0).traceDigest());
+        Simulator.run(1, 2, 1, Fault.all(), BugInjector.NONE, 0).traceDigest(),
+        Simulator.run(2, 2, 1, Fault.all(), BugInjector.NONE, 0).traceDigest());
   }
 
   @Test

@@ -67,12 +67,7 @@ public final class OperationRing {
   private final StageSampler sampler;
   private IntSupplier queuedTimers = () -> 0;
 
-  /** Creates a ring with {@code size} slots. The size must be a power of two. */
-  public OperationRing(int size, int maxPayloadLength) {
-    this(size, maxPayloadLength, () -> 0, StageTimes.NONE, Capacities.PRODUCTION);
-  }
-
-  /** Creates a ring that samples the times of its stages. */
+  /** Creates a ring that samples the times of its stages. The size must be a power of two. */
   public OperationRing(
       int size, int maxPayloadLength, NanoClock clock, StageTimes times, Capacities capacities) {
     this.capacities = capacities;

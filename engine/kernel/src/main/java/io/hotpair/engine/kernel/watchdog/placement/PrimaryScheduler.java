@@ -55,12 +55,8 @@ public final class PrimaryScheduler {
    *
    * @param hosts the hosts of its replicas, by node id
    * @param preferred the preferred hosts for its primary, best first, or empty for no preference
+   * @param sites the component is fully redundant with the nodes of one of these sites
    */
-  public void add(String name, Map<Integer, String> hosts, List<String> preferred) {
-    add(name, hosts, preferred, Sites.NONE);
-  }
-
-  /** Adds a component that is fully redundant with the nodes of one site. */
   public void add(String name, Map<Integer, String> hosts, List<String> preferred, Sites sites) {
     components.put(name, new PlacedComponent(name, hosts, preferred, sites));
   }

@@ -12,6 +12,7 @@ import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
 import io.hotpair.engine.kernel.node.ring.SlotState;
+import io.hotpair.engine.kernel.node.ring.TestRings;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.Journal;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ class CommitStageTest {
 
   @Test
   void shouldDropOnlyTheSlotsAfterATruncationAndMoveTheOthers() {
-    OperationRing ring = new OperationRing(64, 512);
+    OperationRing ring = TestRings.of(64, 512);
     for (int at = 0; at < 3; at++) {
       new SlotPublisher(ring).operation(5, at + 1, ScriptedService.operation(8, 0), 0, 16);
       ring.slot(at).sequenced(1, at + 1, 0);

@@ -151,7 +151,8 @@ class CycleBudgetTest {
       fillTheRing();
       node.stageNs = SLOW_NS;
       assertBrief(() -> node.adoptWith(OTHER));
-      assertBrief(() -> node.node.peerInbox().on(new PeerMessage.AlignRequest(OTHER, 0, 1, 0, 0)));
+      assertBrief(
+          () -> node.node.peerInbox().on(new PeerMessage.AlignRequest(OTHER, 0, 1, 0, 0, 0)));
       node.hear(OTHER, 1);
       for (int turns = 0; turns < MANY && answered.size() < MANY; turns++) {
         assertBrief(() -> node.node.onDuty(node.nowNs));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.kernel.node.LonePrimary;
 import io.hotpair.engine.kernel.node.ScriptedService;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
+import io.hotpair.engine.kernel.node.ring.TestRings;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.record.BatchWriter;
 import io.hotpair.journal.record.RecordFlyweight;
@@ -119,7 +120,7 @@ class RecordFeedTest {
   void shouldTakeARemoteClientsBatchAsOneRunAndCountEachOperation() {
     node.hearEpochStart();
     held++;
-    OperationRing ring = new OperationRing(128, 512);
+    OperationRing ring = TestRings.of(128, 512);
     List<Long> seen = new ArrayList<>();
     RecordFeed feed =
         new RecordFeed(

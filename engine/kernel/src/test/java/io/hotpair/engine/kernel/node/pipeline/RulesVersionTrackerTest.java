@@ -9,6 +9,7 @@ import io.hotpair.engine.kernel.node.ports.NodeEvents;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.RingSlot;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
+import io.hotpair.engine.kernel.node.ring.TestRings;
 import io.hotpair.engine.kernel.state.LossField;
 import io.hotpair.engine.kernel.state.RulesRecord;
 import io.hotpair.engine.protocol.View;
@@ -23,7 +24,7 @@ class RulesVersionTrackerTest {
     LogRig rig = new LogRig().start();
     View alone = LogRig.view(1, 1, LogRig.SELF, LogRig.SELF, LogRig.INCARNATION);
     rig.view(alone);
-    OperationRing ring = new OperationRing(64, 512);
+    OperationRing ring = TestRings.of(64, 512);
     RulesVersionTracker rules =
         new RulesVersionTracker(
             LogRig.SELF,

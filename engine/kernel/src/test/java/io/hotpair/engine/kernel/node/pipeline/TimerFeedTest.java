@@ -12,6 +12,7 @@ import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.ProducerQueues;
 import io.hotpair.engine.kernel.node.ring.RingSlot;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
+import io.hotpair.engine.kernel.node.ring.TestRings;
 import io.hotpair.engine.kernel.state.TimerTable;
 import io.hotpair.journal.sbe.RecordKind;
 import java.util.function.LongSupplier;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TimerFeedTest {
   private final TimerTable timers = new TimerTable();
-  private final OperationRing ring = new OperationRing(8192, 512);
+  private final OperationRing ring = TestRings.of(8192, 512);
   private final ProducerQueues queues = new ProducerQueues(ring);
   private long nextId;
 

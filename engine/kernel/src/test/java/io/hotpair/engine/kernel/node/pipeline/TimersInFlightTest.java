@@ -7,8 +7,8 @@ import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ports.NodeClocks;
-import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.ProducerQueues;
+import io.hotpair.engine.kernel.node.ring.TestRings;
 import io.hotpair.engine.kernel.state.TimerTable;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -33,7 +33,7 @@ class TimersInFlightTest {
     role.set(NodeRole.PRIMARY, 1, true, true);
     feed =
         new TimerFeed(
-            new ProducerQueues(new OperationRing(64, 512)).forTimers(),
+            new ProducerQueues(TestRings.of(64, 512)).forTimers(),
             slots,
             () -> backlog,
             timers,

@@ -12,7 +12,7 @@ class LinkPositionTest {
   @ParameterizedTest
   @CsvSource({"2, 2", "2, 3", "9, 2"})
   void shouldReturnToTheOutputBeforeATruncatedOne(long number, long epoch) {
-    OperationRing ring = new OperationRing(64, 512);
+    OperationRing ring = TestRings.of(64, 512);
     LinkPosition position = new LinkPosition(ring.size());
     UnsafeBuffer payload = new UnsafeBuffer(new byte[Long.BYTES]);
     for (int at = 0; at < 2; at++) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OperationRingTest {
   private static final int SIZE = 64;
 
-  private final OperationRing ring = new OperationRing(SIZE, 512);
+  private final OperationRing ring = TestRings.of(SIZE, 512);
   private final SlotPublisher publisher = new SlotPublisher(ring);
   private final UnsafeBuffer bytes = new UnsafeBuffer(new byte[512]);
 

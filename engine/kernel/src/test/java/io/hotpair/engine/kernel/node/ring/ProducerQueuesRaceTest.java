@@ -20,7 +20,7 @@ class ProducerQueuesRaceTest {
 
   /** A small ring, with queues that soon wrap and grow, and are unscheduled whenever empty. */
   abstract static class Rig extends Race {
-    final OperationRing ring = new OperationRing(8, 64);
+    final OperationRing ring = TestRings.of(8, 64);
     final ProducerQueues queues =
         new ProducerQueues(
             ring,

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class ProducerQueuesTest {
   private static final int MAX_LENGTH = 512;
 
-  private final OperationRing ring = new OperationRing(64, MAX_LENGTH);
+  private final OperationRing ring = TestRings.of(64, MAX_LENGTH);
   private final ProducerQueues queues =
       new ProducerQueues(
           ring,
@@ -97,7 +97,7 @@ class ProducerQueuesTest {
 
   @Test
   void shouldQueueAsManyTimersAsALargeRingTakes() {
-    OperationRing large = new OperationRing(1 << 17, 8);
+    OperationRing large = TestRings.of(1 << 17, 8);
     ProducerQueue timers = new ProducerQueues(large).forTimers();
 
     for (int id = 1; id <= large.clientSlots(); id++) {

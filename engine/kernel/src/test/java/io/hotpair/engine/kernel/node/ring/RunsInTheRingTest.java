@@ -22,7 +22,7 @@ class RunsInTheRingTest {
   private static final int SIZE = 64;
   private static final long SESSION = 7;
 
-  private final OperationRing ring = new OperationRing(SIZE, 1024);
+  private final OperationRing ring = TestRings.of(SIZE, 1024);
   private final SlotPublisher publisher = new SlotPublisher(ring);
 
   @Test

@@ -7,13 +7,14 @@ import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.node.ports.HostConditions;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
+import io.hotpair.engine.kernel.node.ring.TestRings;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 class BacklogWatchTest {
   private static final long SECOND_NS = 1_000_000_000L;
 
-  private final OperationRing ring = new OperationRing(64, 512);
+  private final OperationRing ring = TestRings.of(64, 512);
   private final BacklogWatch watch =
       new BacklogWatch(
           ring,

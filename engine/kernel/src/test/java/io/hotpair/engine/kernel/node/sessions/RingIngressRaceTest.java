@@ -10,6 +10,7 @@ import io.hotpair.engine.kernel.node.ports.HostConditions;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.ProducerQueues;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
+import io.hotpair.engine.kernel.node.ring.TestRings;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
 import io.hotpair.engine.service.CloseReason;
@@ -27,7 +28,7 @@ class RingIngressRaceTest {
 
   /** The parts of a primary that an ingress uses. */
   abstract static class Rig extends Race implements InProcessAnswers {
-    final OperationRing ring = new OperationRing(8, 8);
+    final OperationRing ring = TestRings.of(8, 8);
     final ProducerQueues producers = new ProducerQueues(ring);
     final SharedRole role = new SharedRole();
     final InProcessClients clients = new InProcessClients();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.engine.kernel.watchdog.placement.PrimaryScheduler.Move;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.PlacementPolicy;
@@ -32,7 +33,7 @@ class PrimarySchedulerTest {
   private void add(String name, int size, int primaryId, String... preferred) {
     Map<Integer, String> hosts = new TreeMap<>(HOSTS);
     hosts.keySet().removeIf(id -> id >= size);
-    scheduler.add(name, hosts, List.of(preferred));
+    scheduler.add(name, hosts, List.of(preferred), Sites.NONE);
     List<Member> members = new ArrayList<>();
     hosts.keySet().forEach(id -> members.add(new Member(id, 1)));
     tell(name, new View(1, 1, primaryId, members));

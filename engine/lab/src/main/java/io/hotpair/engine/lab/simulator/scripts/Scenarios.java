@@ -1,10 +1,8 @@
 package io.hotpair.engine.lab.simulator.scripts;
 
-import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.watchdog.status.Reason;
 import io.hotpair.engine.kernel.watchdog.status.WatchdogState;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
-import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.cluster.ClientProcess;
 import io.hotpair.engine.lab.simulator.cluster.Remounts;
 import io.hotpair.engine.lab.simulator.cluster.SimNode;
@@ -26,14 +24,14 @@ public final class Scenarios {
   private static final long FINE_STEP_NS = 20_000;
   private static final long TIMEOUT_NS = 300 * MS;
 
-  private final SimRun sim;
+  final SimRun sim;
   private final SimRandom random;
-  private final SimWatchdog watchdog;
+  final SimWatchdog watchdog;
 
   /** The node that is primary when the script begins. */
-  private final SimNode primary;
+  final SimNode primary;
 
-  private final SimNode standby;
+  final SimNode standby;
 
   /**
    * Prepares a script by running the simulation until the cluster is fully redundant and has
@@ -60,25 +58,6 @@ public final class Scenarios {
       setLink(standby, primary, random.happens(0.3));
       run(8);
       watchdog.reassignPrimary(round % 2 == 0 ? standby : primary);
-    }
-  }
-
-  /**
-   * A refusal of the primary's first request arrives after its registration, and must not stop it.
-   */
-  public void refuseThePrimaryLate() {
-    long incarnation = primary.incarnation();
-    watchdog.crash(0);
-    run(50);
-    sim.require(sim.checks()::isRedundant); // a refusal may stop a node that was removed meanwhile
-    RegistrationRequest first = primary.adapters().registration().own();
-    long otherCluster = watchdog.register().clusterId() + 1;
-    watchdog
-        .protocol()
-        .onClaim(first.following(otherCluster, 0, first.timeline()), watchdog.monotonicNs());
-    run(50);
-    if (!primary.isUp() || primary.incarnation() != incarnation) {
-      throw new Violation("nobody-fails", "a late refusal has stopped " + primary.name());
     }
   }
 
@@ -394,24 +373,6 @@ public final class Scenarios {
     }
   }
 
-  /**
-   * Corrupts the only copy of an output that a subscriber has not received. The standby then
-   * rejoins with a snapshot, and the primary repairs itself.
-   */
-  public void corruptTheOnlyOutputLog() {
-    int subscriber = sim.clients()[0].endpoint();
-    sim.processes().forEach(node -> partition(subscriber, node.endpoint()));
-    standby.end();
-    for (int i = 0; i < 4; i++) {
-      run(50);
-      primary.takeSnapshot();
-    }
-    SimDisk log = primary.disk().outputs();
-    log.corrupt(log.forced(), false);
-    standby.revive();
-    await(() -> isMember(standby) && !primary.disk().isCorrupt());
-  }
-
   private void split(SimWatchdog ofPrimary, SimWatchdog ofStandby) {
     partition(primary.endpoint(), standby.endpoint());
     partition(primary.endpoint(), ofStandby.endpoint());
@@ -425,7 +386,7 @@ public final class Scenarios {
     sim.watchdogs().forEach(each -> partition(endpoint, each.endpoint()));
   }
 
-  private void partition(int first, int second) {
+  void partition(int first, int second) {
     if (first != second) {
       sim.network().cut(first, second, true);
       sim.network().cut(second, first, true);
@@ -448,15 +409,15 @@ public final class Scenarios {
     sim.network().stray(endpoint, frame.stream(), endpoint, List.of(frame), sim.nowNs());
   }
 
-  private boolean isMember(SimNode node) {
+  boolean isMember(SimNode node) {
     return watchdog.view().incarnationOf(node.id()) != 0;
   }
 
-  private void run(long ms) {
+  void run(long ms) {
     sim.runFor(ms * MS);
   }
 
-  private void await(BooleanSupplier condition) {
+  void await(BooleanSupplier condition) {
     await(condition, TIMEOUT_NS);
   }
 

@@ -208,11 +208,6 @@ public final class SimDisk {
     }
   }
 
-  /** Returns the inode number of the lock file, which is different in each directory. */
-  long lockFile() {
-    return lockFile;
-  }
-
   /** Increments and returns the number of times that the directory was opened. */
   public long open() {
     return ++openings;

@@ -22,6 +22,10 @@ class SimDiskTest {
     to.append(buffer, 0, length);
   }
 
+  private static long lockFileOf(SimDisk disk) {
+    return disk.storage("boot", false, "label").inode();
+  }
+
   @Test
   void shouldMakeAnIndependentCopy() {
     append(disk);
@@ -32,7 +36,7 @@ class SimDiskTest {
     assertEquals(disk.digest(1), copy.digest(1));
     assertEquals(1, copy.forced());
     assertSame(otherHost, copy.host());
-    assertNotEquals(disk.lockFile(), copy.lockFile());
+    assertNotEquals(lockFileOf(disk), lockFileOf(copy));
   }
 
   @Test
@@ -40,20 +44,20 @@ class SimDiskTest {
     append(disk);
     SimDisk backup = disk.copy(host);
     append(disk);
-    long lockFile = disk.lockFile();
+    long lockFile = lockFileOf(disk);
     disk.restoreFrom(backup);
     assertEquals(1, disk.last());
-    assertEquals(lockFile, disk.lockFile());
+    assertEquals(lockFile, lockFileOf(disk));
   }
 
   @Test
   void shouldHaveNothingAndAnotherLockFileOnceItIsEmptied() {
     append(disk);
     disk.keep(6, 7, 8);
-    long lockFile = disk.lockFile();
+    long lockFile = lockFileOf(disk);
     disk.empty();
     assertEquals(0, disk.last());
     assertEquals(0, disk.ownVersion());
-    assertNotEquals(lockFile, disk.lockFile());
+    assertNotEquals(lockFile, lockFileOf(disk));
   }
 }
