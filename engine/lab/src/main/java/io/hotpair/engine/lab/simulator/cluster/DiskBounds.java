@@ -59,7 +59,6 @@ final class DiskBounds {
     this.node = node;
     disk = node.disk();
     settings = sim.parameters().storage().snapshots();
-    snapshotNs = node.localNs();
   }
 
   /** A register has two slots of a fixed size, which are made for these numbers. */
@@ -71,7 +70,7 @@ final class DiskBounds {
     }
   }
 
-  /** Starts the next interval. A snapshot from the primary counts like the node's own. */
+  /** Starts an interval. A launch, or a snapshot from the primary, counts like a snapshot. */
   void onNewestSnapshot(long appendedBytes) {
     bytesAtSnapshot = appendedBytes;
     snapshotNs = node.localNs();
