@@ -39,7 +39,15 @@ final class NextBuild {
     List<Path> sources = new ArrayList<>();
     sources.addAll(sources(codecs, ""));
     sources.addAll(sources(HOME.resolve("transport/src/main/java"), ""));
-    announceTwoVersions(sources, directory);
+    // Such a build announces its own version and the previous one, and knows the older sizes.
+    edit(
+        sources, directory, "FrameRejections", "FrameCheck.LAST_RELEASE", "FrameCheck.VERSION - 1");
+    edit(
+        sources,
+        directory,
+        "FrameCheck",
+        "actual == expected",
+        "actual == expected || (version < VERSION && actual == expected - Long.BYTES)");
     // Recompile the codecs' users too, because javac inlines constants such as lengths.
     sources.addAll(sources(HOME.resolve("engine/core/src/main/java"), "import " + CODECS));
     String present = System.getProperty("java.class.path");
@@ -53,18 +61,16 @@ final class NextBuild {
     return classes + File.pathSeparator + present;
   }
 
-  /** Lets the build announce only its own version and the previous one. */
-  private static void announceTwoVersions(List<Path> sources, Path directory) throws IOException {
+  /** Replaces a class's source with an edited copy. */
+  private static void edit(List<Path> sources, Path directory, String name, String from, String to)
+      throws IOException {
     Path original =
-        sources.stream()
-            .filter(each -> each.endsWith("FrameRejections.java"))
-            .findFirst()
-            .orElseThrow();
-    String changed =
-        Files.readString(original)
-            .replace("return FrameCheck.OLDEST_VERSION;", "return FrameCheck.VERSION - 1;");
+        sources.stream().filter(each -> each.endsWith(name + ".java")).findFirst().orElseThrow();
+    String text = Files.readString(original);
+    assertTrue(text.contains(from), () -> original + " lacks " + from);
     sources.remove(original);
-    sources.add(Files.writeString(directory.resolve(original.getFileName()), changed));
+    sources.add(
+        Files.writeString(directory.resolve(original.getFileName()), text.replace(from, to)));
   }
 
   private static void generate(Path directory, Path codecs, int versionsAhead) throws IOException {
