@@ -62,12 +62,13 @@ class LoopbackTest {
         group.await(name, () -> control.send(new UnsafeBuffer(frame), frame.length));
         group.await("b hears " + name, () -> b.heard("frame " + Arrays.toString(frame)));
       }
-      group.await("ack", () -> a.transport.acks().ack(0, 1, 2, 3, 4));
-      group.await("view", () -> sendView(watchdog.control()));
-
-      group.await("b hears ack", () -> b.heard("ack 0 1 2 3 4"));
+      // Acks and views have their own streams, which drop what precedes a receiver's joining.
+      group.await(
+          "b hears ack", () -> a.transport.acks().ack(0, 1, 2, 3, 4) && b.heard("ack 0 1 2 3 4"));
       String view = "view 1 0 2 3 4 5 member 0 6 member 1 7";
-      group.await("both hear the view", () -> a.heard(view) && b.heard(view));
+      group.await(
+          "both hear the view",
+          () -> sendView(watchdog.control()) && a.heard(view) && b.heard(view));
       group.await("the watchdog hears a", () -> log.heard > 0);
       assertTrue(a.control.stream().allMatch(view::equals), "only the view: " + a.control);
       assertEquals(0, group.rejections.total(), group.rejections::toString);
