@@ -2,7 +2,6 @@ package io.hotpair.transport;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aeron.Aeron;
@@ -62,15 +61,21 @@ class LoopbackTest {
         group.await(name, () -> control.send(new UnsafeBuffer(frame), frame.length));
         group.await("b hears " + name, () -> b.heard("frame " + Arrays.toString(frame)));
       }
-      // Acks and views have their own streams, which drop what precedes a receiver's joining.
+      // A stream accepts messages once any receiver has joined, so first wait for the others.
+      ControlPublisher acks = a.transport.acks();
+      group.await("b joins the acks", () -> acks.ack(0, 0, 0, 0, 0) && b.heard("ack 0 0 0 0 0"));
+      String first = "view 1 0 2 0 4 5 member 0 6 member 1 7";
       group.await(
-          "b hears ack", () -> a.transport.acks().ack(0, 1, 2, 3, 4) && b.heard("ack 0 1 2 3 4"));
+          "both join the views",
+          () -> sendView(watchdog.control(), 0) && a.heard(first) && b.heard(first));
+
+      group.await("ack", () -> acks.ack(0, 1, 2, 3, 4));
+      group.await("view", () -> sendView(watchdog.control(), 3));
+      group.await("b hears ack", () -> b.heard("ack 0 1 2 3 4"));
       String view = "view 1 0 2 3 4 5 member 0 6 member 1 7";
-      group.await(
-          "both hear the view",
-          () -> sendView(watchdog.control()) && a.heard(view) && b.heard(view));
+      group.await("both hear the view", () -> a.heard(view) && b.heard(view));
       group.await("the watchdog hears a", () -> log.heard > 0);
-      assertTrue(a.control.stream().allMatch(view::equals), "only the view: " + a.control);
+      assertEquals(List.of(view), a.control.stream().filter(it -> !it.equals(first)).toList());
       assertEquals(0, group.rejections.total(), group.rejections::toString);
       assertEquals(List.of(), group.errors);
     }
@@ -228,9 +233,9 @@ class LoopbackTest {
         .toList();
   }
 
-  private static boolean sendView(ControlPublisher control) {
+  private static boolean sendView(ControlPublisher control, long version) {
     ViewEncoder view = control.beginView();
-    view.targetId(1).primaryId(0).targetIncarnation(2).version(3).epoch(4).timestampNs(5);
+    view.targetId(1).primaryId(0).targetIncarnation(2).version(version).epoch(4).timestampNs(5);
     view.membersCount(2).next().memberId(0).incarnation(6).next().memberId(1).incarnation(7);
     return control.send();
   }
