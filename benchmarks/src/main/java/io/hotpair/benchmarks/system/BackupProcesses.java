@@ -81,7 +81,7 @@ public final class BackupProcesses extends HotpairProcesses {
                 "--to=" + backupDirectory(),
                 "--end-with-stdin"));
     arguments.addAll(List.of(options));
-    return startTool(List.of("chrt", "--idle", "0"), arguments);
+    return startTool(List.of("nice", "-n", "10"), arguments);
   }
 
   /** Starts {@code hotpair restore} for one node. */

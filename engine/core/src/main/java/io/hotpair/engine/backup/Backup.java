@@ -84,7 +84,8 @@ public final class Backup implements AutoCloseable {
    *
    * @return one result for each cluster.
    * @throws BackupException if the run fails or is stopped. A run also fails if the node is cut off
-   *     or still catching up, but it first copies what the node has.
+   *     or still catching up, or has deleted history that the backup lacks. It first copies what
+   *     the node has.
    */
   public List<BackupResult> run() {
     requireOpen();
@@ -98,6 +99,7 @@ public final class Backup implements AutoCloseable {
         }
       }
       results.forEach(listener::onCompleted);
+      results.forEach(Backup::requireNoGap);
       return results;
     } catch (Throttle.CancelledException e) {
       throw BackupException.retriable(
@@ -137,12 +139,24 @@ public final class Backup implements AutoCloseable {
   }
 
   /**
+   * The listener has been warned of each gap, but a scheduler or a supervisor sees only failures.
+   */
+  private static void requireNoGap(BackupResult result) {
+    if (!result.missedRecords().isEmpty() || !result.missedOutputs().isEmpty()) {
+      throw BackupException.refusal(
+          "The backup %s has a new gap, which can NEVER be restored. It is otherwise complete, up to"
+              + " sequence %d, and the next run continues it. Back up more often, or give the node more disk space.",
+          result.directory(), result.lastSequence());
+    }
+  }
+
+  /**
    * Runs the backup repeatedly until {@link #stop} is called. A {@linkplain
    * BackupException#isRetriable retriable} failure, such as a node that is down, goes to {@link
    * BackupListener#onWarning}, and the next run tries again.
    *
    * @param interval the pause between two runs; positive.
-   * @throws BackupException if a failure is not retriable.
+   * @throws BackupException if a failure is not retriable, or a run has left a new gap.
    * @throws InterruptedException if the thread is interrupted.
    */
   public void follow(Duration interval) throws InterruptedException {
@@ -157,7 +171,9 @@ public final class Backup implements AutoCloseable {
 
   private void runOrWarn(ClusterBackup cluster) {
     try {
-      listener.onCompleted(cluster.run(true));
+      BackupResult result = cluster.run(true);
+      listener.onCompleted(result);
+      requireNoGap(result);
     } catch (Throttle.CancelledException e) {
       // The loop ends at its next wait.
     } catch (BackupException e) {

@@ -13,9 +13,9 @@ public interface BackupListener {
   default void onCompleted(BackupResult result) {}
 
   /**
-   * Called for a problem that does not end the backup, such as a gap, a corrupt snapshot on the
-   * node, or a failed run that {@link Backup#follow} will repeat. The default implementation prints
-   * the message to standard error.
+   * Called for a problem that does not end the run at once, such as a gap, a corrupt snapshot on
+   * the node, or a failed run that {@link Backup#follow} will repeat. The default implementation
+   * prints the message to standard error.
    *
    * @param problem describes the cause and the remedy.
    */

@@ -77,13 +77,13 @@ class BackupTest extends BackupFixture {
   }
 
   @Test
-  void shouldReportWhatPruningHasTaken() {
+  void shouldFailOnceAndReportWhatPruningHasTaken() {
     node.runTo(10).backUp(backup);
     node.runTo(65).snapshotAndPrune().runTo(70);
     node.outputs.force();
     node.outputs.prune(40);
 
-    BackupResult result = node.backUp(backup);
+    BackupResult result = node.backUpWithGap(backup);
 
     assertEquals(ranges(11, 60), result.missedRecords());
     assertEquals(ranges(8, 40), result.missedOutputs());

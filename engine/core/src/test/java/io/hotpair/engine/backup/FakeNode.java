@@ -1,5 +1,6 @@
 package io.hotpair.engine.backup;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -276,6 +277,22 @@ final class FakeNode implements AnswerOutput, AutoCloseable {
 
   BackupResult backUp(Path target) {
     return run(backupContext(target));
+  }
+
+  /** Runs a backup that must fail because of a new gap, and returns what it has completed. */
+  BackupResult backUpWithGap(Path target) {
+    List<BackupResult> results = new ArrayList<>();
+    BackupContext context =
+        backupContext(target)
+            .listener(
+                new BackupListener() {
+                  @Override
+                  public void onCompleted(BackupResult result) {
+                    results.add(result);
+                  }
+                });
+    assertFails(BackupException.class, () -> run(context), "has a new gap");
+    return results.getFirst();
   }
 
   static BackupResult run(BackupContext context) {
