@@ -142,6 +142,7 @@ final class LinkMover {
       }
       if (protocol.committed() >= sequence) {
         state = State.IDLE;
+        status.clear(); // The next request may come before the feed sees the move.
         result.onDone(plan);
       }
     }
