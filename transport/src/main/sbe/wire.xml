@@ -11,8 +11,8 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.hotpair.transport.sbe"
                    id="102"
-                   version="10"
-                   semanticVersion="10.0"
+                   version="11"
+                   semanticVersion="11.0"
                    byteOrder="littleEndian">
   <types>
     <composite name="messageHeader">
@@ -73,8 +73,8 @@
     <field name="incarnation" id="3" type="int64"/>
     <field name="version" id="4" type="int64" description="The version of the node's installed view, or 0 for none."/>
     <field name="epoch" id="5" type="int64" description="The epoch of the installed view."/>
-    <field name="lastEpoch" id="6" type="int64" description="The epoch of the last record in the node's journal."/>
-    <field name="held" id="7" type="int64" description="The sequence number of the last record in the node's journal."/>
+    <field name="lastEpoch" id="6" type="int64" description="The epoch of the record in the held field."/>
+    <field name="held" id="7" type="int64" description="The last record in the node's journal that is as durable as its mode requires."/>
     <field name="committed" id="8" type="int64" description="The highest sequence number that the node knows to be committed."/>
     <field name="applied" id="9" type="int64"/>
     <field name="digestSequence" id="10" type="int64" description="The record at which the digest was taken, or 0 if there is no digest yet."/>
@@ -94,6 +94,8 @@
     <field name="probe" id="41" type="int64" presence="optional" sinceVersion="6" description="The token of the last full-size probe that the node has received, or 0 for none."/>
     <field name="probationMs" id="42" type="int32" presence="optional" sinceVersion="6" description="How long the node must keep up before it is admitted."/>
     <field name="receivedBytes" id="43" type="int32" presence="optional" sinceVersion="6" description="The bytes of records that the node has accepted, modulo 2^31."/>
+    <field name="appended" id="44" type="int64" presence="optional" sinceVersion="11" description="The last record in the node's journal, which may still wait for its fsync."/>
+    <field name="complete" id="45" type="int64" presence="optional" sinceVersion="11" description="The incarnation of this node that its installed view names, if that process has fsynced all that it acknowledged. Otherwise 0."/>
     <group name="peers" id="30" dimensionType="groupSizeEncoding">
       <field name="peerId" id="31" type="int32"/>
       <field name="silentNs" id="32" type="int64" description="The time since the sender last received a message from this peer."/>
@@ -124,6 +126,7 @@
     <field name="wireVersion" id="12" type="uint16" description="The wire version that the cluster uses."/>
     <field name="timeline" id="40" type="timelineIds" sinceVersion="6" description="The timeline of the view."/>
     <field name="lossEpoch" id="41" type="int64" sinceVersion="6" description="The last epoch that may have begun without some committed records, or 0 for none."/>
+    <field name="lossCode" id="42" type="uint8" presence="optional" sinceVersion="11" description="The low six bits are that loss's cause: 0 unknown, 1 power failure, 2 forced promotion, 3 accepted move, 4 accepted replay, 5 rollback, 6 restore. The high two bits are 1 if a loss is unconfirmed, and 2 if the cause is that of a declared loss, which has no epoch yet."/>
     <group name="members" id="20" dimensionType="groupSizeEncoding">
       <field name="memberId" id="21" type="int32"/>
       <field name="incarnation" id="22" type="int64"/>

@@ -9,6 +9,7 @@ final class TallyNode {
   public static void main(String[] arguments) throws InterruptedException {
     ReplicaContext context = new ReplicaContext().serviceFactory(TallyService::new);
     try (Replica replica = Replica.launch(context)) {
+      Runtime.getRuntime().addShutdownHook(new Thread(replica::close));
       for (ReplicaRole printed = null; ; Thread.sleep(10)) {
         ReplicaRole role = replica.role();
         if (role != printed) {

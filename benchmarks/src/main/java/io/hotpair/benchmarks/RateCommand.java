@@ -97,13 +97,13 @@ abstract class RateCommand extends RigCommand {
       HotpairSystem alone = pair.variant("alone", Map.of(Setting.NODES.key(), "0=127.0.0.1"));
       List<BenchSystem> systems =
           List.of(
-              pair.variant("mapped", Map.of()),
-              pair.variant("forced each 1 ms", Map.of(Setting.FORCE_INTERVAL_US.key(), "1000")),
+              pair.variant("forced", Map.of(DURABILITY, "forced")),
+              pair.variant("forced-when-alone", Map.of(DURABILITY, "forced-when-alone")),
               pair.variant(
-                  "forced each 1,000 records", Map.of(Setting.FORCE_RECORDS.key(), "1000")),
-              pair.variant("forced before the answer", Map.of(DURABILITY, "forced")),
-              alone.variant("alone, mapped", Map.of()),
-              alone.variant("alone, forced-when-alone", Map.of(DURABILITY, "forced-when-alone")));
+                  "forced-when-alone, fsync each second",
+                  Map.of(DURABILITY, "forced-when-alone", Setting.FORCE_INTERVAL_US.key(), "0")),
+              alone.variant("alone, forced", Map.of(DURABILITY, "forced")),
+              alone.variant("alone, mapped", Map.of(DURABILITY, "mapped")));
       latency(systems, false);
     }
   }

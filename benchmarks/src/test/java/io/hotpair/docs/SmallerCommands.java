@@ -35,6 +35,7 @@ final class SmallerCommands {
           ".* drill .*(--kill|--fault|--orders|--service|--jar|--system|--set|--netns).*",
           ".* watchdog .*(--force|--create-for|--accept) .*", // LastObserverIT
           ".*hotpair (promote|accept) .*", // need a blocked watchdog: RecoveryWalkTest
+          ".*hotpair (accept-loss|declare-rollback) .*", // need lost history: PowerCutIT
           ".* watchdog .*--component .*", // extends a running system
           ".* shadow .*", // ShadowIT
           ".* bench hosts .*", // HostsIT

@@ -78,8 +78,8 @@ public interface Journal extends AutoCloseable {
   void force();
 
   /**
-   * Fsyncs the records up to a sequence number, while the owner thread keeps appending. Do not call
-   * this on the owner thread.
+   * Fsyncs the records up to a sequence number, and any earlier truncation, while the owner thread
+   * keeps appending. It does not allocate in the steady state. Do not call it on the owner thread.
    *
    * @param sequence the last record to fsync, at most {@link #lastSequence()}.
    */

@@ -149,7 +149,6 @@ class PackedJournalTest {
     assertEquals(
         List.of(1L, 101L, 201L),
         journal.usage().stream().map(SegmentUsage::firstSequence).toList());
-    assertEquals(252, journal.appendedRecords());
     journal.cut(248);
     assertHolds("log", 248);
     append(7);

@@ -83,6 +83,8 @@ final class DrivenCluster implements AutoCloseable {
   private static Settings settingsOf(Meter.Setup setup) {
     return Settings.defaults()
         .with("hotpair.channel", setup.channel())
+        // One thread drives the cluster, and would spin while another fsyncs.
+        .with("hotpair.durability", "forced-when-alone")
         .with("hotpair.port.base", Integer.toString(setup.portBase()))
         .with("hotpair.aeron.dir", setup.memory().toString())
         .with("hotpair.mtu", "1408")

@@ -1,5 +1,6 @@
 package io.hotpair.benchmarks.micro;
 
+import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ring.ClientSequences;
@@ -28,7 +29,7 @@ public class ProtocolBenchmark extends NanosBenchmark {
   /** Creates a primary with an installed view. */
   @Setup
   public void setUp() {
-    protocol = new ReplicaProtocol(0, epochs, ProtocolSettings.DEFAULT);
+    protocol = new ReplicaProtocol(0, epochs, ProtocolSettings.DEFAULT, Durability.MAPPED);
     protocol.onRegistered(1);
     protocol.installView(
         new View(

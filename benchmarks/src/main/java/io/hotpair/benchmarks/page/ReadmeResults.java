@@ -32,9 +32,16 @@ final class ReadmeResults {
               Section.STOPPED,
               SectionLayout.GAP,
               "ms"),
-          new Line("Round trip at RATE, p50", Section.HEADLINE, SectionLayout.P50, "µs"),
-          new Line("Round trip at RATE, p99", Section.HEADLINE, SectionLayout.P99, "µs"),
-          new Line("Saturated rate", Section.SATURATION, SectionLayout.SATURATED_RATE, "orders/s"));
+          new Line("Round trip at RATE with fsync, p50", Section.FORCED, SectionLayout.P50, "µs"),
+          new Line("The same, p99", Section.FORCED, SectionLayout.P99, "µs"),
+          new Line(
+              "Round trip at RATE from memory, p50", Section.HEADLINE, SectionLayout.P50, "µs"),
+          new Line("The same, p99", Section.HEADLINE, SectionLayout.P99, "µs"),
+          new Line(
+              "Saturated rate from memory",
+              Section.SATURATION,
+              SectionLayout.SATURATED_RATE,
+              "orders/s"));
 
   private ReadmeResults() {}
 

@@ -60,7 +60,7 @@ final class ResultsPage {
     }
     paragraph(
         """
-        All processes ran on one machine, shared its cores, and communicated without leaving it.
+        All processes ran on one machine, shared its cores, and communicated without leaving it. Hotpair and Aeron Cluster answered from memory, except in [With fsync](#with-fsync), which is Hotpair's default.
         **Nothing here was measured on a real network.** A load with a rate is open-loop, and latency counts from each operation's intended
         send time. The systems in one table ran in turn. Compare values only within one table, because the host's speed varies and the sections warm up differently.
         A value is the median of all runs, slices

@@ -1,19 +1,23 @@
 package io.hotpair.benchmarks.system;
 
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.lab.harness.JavaCommand;
 import io.hotpair.engine.lab.harness.ProcessFleet;
 import io.hotpair.engine.lab.harness.Site;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A cluster whose nodes and watchdog come from another build of Hotpair. That build's launcher
- * starts them on this JDK, with its own JVM options and default settings. The clients are that
- * build's too.
+ * starts them on this JDK, with its own JVM options and default settings, but with this build's
+ * durability. The clients are that build's too.
  *
  * @param cluster the settings and the core placement
  */
@@ -53,13 +57,24 @@ public record OtherBuild(HotpairSystem cluster, Path launcher) implements BenchS
   @Override
   public RunningSystem start(Scratch scratch) {
     Site site = cluster.site(scratch);
-    ProcessFleet.Commands commands = (name, isFirst) -> command(site.command(name, isFirst));
+    ProcessFleet.Commands commands =
+        (name, isFirst) -> command(site.command(name, isFirst), ownDefaults());
     Clients clients = jars().map(BuildLoader::clientsOf).orElseGet(HotpairClients::new);
     return new HotpairProcesses(scratch, site, commands, clients).launch();
   }
 
   private Optional<List<Path>> jars() {
     return Builds.find(launcher);
+  }
+
+  /** A settings file omits what is this build's default, and the other build's may differ. */
+  private String ownDefaults() {
+    Settings settings = cluster.pair();
+    return Arrays.stream(Setting.values())
+        .filter(setting -> setting == Setting.DURABILITY || settings.isGiven(setting))
+        .filter(setting -> settings.get(setting).equals(setting.defaultValue()))
+        .map(setting -> "-D" + setting.key() + "=" + setting.defaultValue())
+        .collect(Collectors.joining(" "));
   }
 
   /** Converts one of this build's Java command lines into a call of the other launcher. */

@@ -213,7 +213,7 @@ class ResultsPageTest {
   @Test
   void shouldGiveTheReadmeTheMediansOfHotpairAndThePeersBestSetup() {
     String readme = ReadmeResults.update(README, Map.of(Section.HEADLINE, headline("")));
-    assertContains(readme, "| Round trip at 10,000 orders/s, p50 | 110 µs | 333 µs |");
+    assertContains(readme, "| Round trip at 10,000 orders/s from memory, p50 | 110 µs | 333 µs |");
     assertTrue(readme.startsWith("a\n") && readme.endsWith("z") && !readme.contains("\nx\n"));
     assertThrows(CommandException.class, () -> ReadmeResults.update("no block", Map.of()));
   }

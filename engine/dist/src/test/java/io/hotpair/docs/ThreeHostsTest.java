@@ -28,9 +28,9 @@ class ThreeHostsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"node-a", "node-b"})
-  void shouldKeepOutputsForAWeek(String name) {
+  void shouldNotDeleteOutputsForTheirAge(String name) {
     Settings settings = Settings.load(DIRECTORY.resolve(name + ".properties"));
-    assertEquals("168", settings.get(Setting.OUTPUT_LOG_HOURS));
+    assertEquals("0", settings.get(Setting.OUTPUT_LOG_HOURS));
   }
 
   @ParameterizedTest

@@ -8,6 +8,7 @@ import io.hotpair.engine.internal.wire.RegistrationResponseFrame;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
+import io.hotpair.engine.kernel.model.LastLoss;
 import io.hotpair.engine.kernel.model.NodeDetails;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.Position;
@@ -118,7 +119,7 @@ public final class MessageTargets {
           -1,
           4,
           Timeline.ROOT,
-          0,
+          LastLoss.NONE,
           SiteState.STEADY);
 
   private static final int ROOM = 1_024;

@@ -30,6 +30,8 @@ public final class FixNode {
       context.set(Setting.WARM_UP, WarmUpMode.FULL); // this service has no side effects
     }
     try (Replica replica = Replica.launch(context)) {
+      // After an orderly stop, a reboot is no loss of history, which would cancel all orders.
+      Runtime.getRuntime().addShutdownHook(new Thread(replica::close, "fix-node-stop"));
       for (ReplicaRole printed = null; replica.isRunning(); Thread.sleep(10)) {
         ReplicaRole role = replica.role();
         if (role != printed) {

@@ -6,6 +6,7 @@ import io.hotpair.engine.kernel.state.BytesOperation;
 import io.hotpair.engine.kernel.state.LossField;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.Session;
+import io.hotpair.engine.service.HistoryLoss.Cause;
 import io.hotpair.fix.FixOperation.Kind;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordFlyweight;
@@ -110,8 +111,9 @@ final class FixServiceDriver implements AnswerOutput {
     next.startNs = lost.startNs + (lost.sequence - next.sequence + 1_000) * 1_000_000;
     long nowNs = next.startNs + next.sequence * 1_000_000;
     // Epochs of abandoned histories need not differ.
-    UnsafeBuffer loss = new UnsafeBuffer(new byte[LossField.payloadLength(2)]);
-    LossField.put(loss, 0, 2);
+    LossField field = new LossField(2, Cause.POWER_FAILURE);
+    UnsafeBuffer loss = new UnsafeBuffer(new byte[field.payloadLength()]);
+    field.put(loss, 0);
     next.state.apply(
         RecordKind.EPOCH_START,
         1,

@@ -13,6 +13,7 @@ import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.IdleMode;
 import io.hotpair.engine.internal.host.PortRange;
 import io.hotpair.engine.internal.host.PortSearch;
+import io.hotpair.engine.internal.launch.SnapshotSettings;
 import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
@@ -138,7 +139,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     requireOwnDrivers();
     Path directory = directory();
     settings =
-        withDetectionCeiling(requested)
+        withDetectionCeiling(SnapshotSettings.withShortHistory(requested))
             // As for a client, "auto" must not take cores from the tests that run in parallel.
             .with(Setting.IDLE, IdleMode.ofClient(requested))
             .with(Setting.CLUSTER, "test-" + UUID.randomUUID())

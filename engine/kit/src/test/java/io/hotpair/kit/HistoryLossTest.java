@@ -8,12 +8,18 @@ import io.hotpair.engine.backup.BackupContext;
 import io.hotpair.engine.backup.Restore;
 import io.hotpair.engine.backup.RestoreContext;
 import io.hotpair.engine.backup.RestoreResult;
+import io.hotpair.engine.backup.StateImport;
+import io.hotpair.engine.client.AsyncClient;
+import io.hotpair.engine.client.AsyncClientContext;
+import io.hotpair.engine.client.ClientStatus;
 import io.hotpair.engine.client.Output;
+import io.hotpair.engine.client.Response;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.replica.ReplicaContext;
 import io.hotpair.engine.service.HistoryLoss;
+import io.hotpair.engine.service.HistoryLoss.Cause;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ServiceContext;
@@ -21,9 +27,12 @@ import io.hotpair.engine.watchdog.Watchdog;
 import io.hotpair.testing.Await;
 import io.hotpair.testing.LongStateService;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.Supplier;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -31,6 +40,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The service learns of each possible loss of history, and of nothing else (H1). */
 class HistoryLossTest {
@@ -55,6 +66,10 @@ class HistoryLossTest {
   /** Numbers the operations, and starts a new range after a loss. */
   private final class Tickets extends LongStateService {
     private Outputs outputs;
+
+    void issue(long count) {
+      state += count;
+    }
 
     @Override
     public void onStart(ServiceContext context) {
@@ -98,7 +113,7 @@ class HistoryLossTest {
     assertEquals(2 * RANGE + 4, ticket());
 
     List<HistoryLoss> both = List.copyOf(losses);
-    assertEquals(2, both.size());
+    assertEquals(List.of(Cause.FORCED_PROMOTION, Cause.FORCED_PROMOTION), causes());
     assertTrue(both.get(1).epoch() > both.get(0).epoch());
     Output second = pair.outputs("ranges").await(2).get(1);
     assertEquals(2 * RANGE + 3, second.buffer().getLong(second.offset()));
@@ -130,6 +145,7 @@ class HistoryLossTest {
       Await.await("the service is told", () -> !losses.isEmpty());
     }
     assertEquals(List.of(restored.clusters().get(0).sequence()), lastKept());
+    assertEquals(List.of(Cause.RESTORE), causes());
   }
 
   @Test
@@ -148,6 +164,7 @@ class HistoryLossTest {
       Await.await("the service is told", () -> !losses.isEmpty());
     }
     assertEquals(List.of(1L), lastKept());
+    assertEquals(List.of(Cause.FORCED_PROMOTION), causes());
   }
 
   private Settings node(int id) {
@@ -162,6 +179,55 @@ class HistoryLossTest {
 
   private List<Long> lastKept() {
     return losses.stream().map(HistoryLoss::lastKeptSequence).toList();
+  }
+
+  private List<Cause> causes() {
+    return losses.stream().map(HistoryLoss::cause).toList();
+  }
+
+  @Test
+  @Tag("slow")
+  @SuppressWarnings("try") // the processes only need to run
+  void shouldReportAnImportAsSuch() {
+    Path backup = directory.resolve("import");
+    Settings first = node(0);
+    Settings second = node(1);
+    Settings watchdog = pair.settings().with(Setting.DIR, directory.resolve("restored-watchdog"));
+    pair.close();
+
+    StateImport.run(first, backup, Tickets::new, tickets -> tickets.issue(7));
+    Restore.run(new RestoreContext().from(backup).node(first).node(second).watchdog(watchdog));
+
+    try (Watchdog arbiter = Watchdog.launch(watchdog);
+        Replica one = launch(first);
+        Replica other = launch(second)) {
+      Await.await("the service is told", () -> !losses.isEmpty());
+    }
+    assertEquals(List.of(Cause.IMPORT), causes());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("slow")
+  void shouldStopAnAnonymousClientOnlyIfItHasSeenLostRecords(boolean hasSeen) {
+    try (AsyncClient client =
+        AsyncClient.connect(new AsyncClientContext().settings(pair.settings()))) {
+      Supplier<CompletableFuture<Response>> submit =
+          () -> client.submit(new byte[1], Duration.ofMinutes(1));
+      submit.get().join();
+      pair.awaitLevel();
+
+      pair.loseHistory(hasSeen ? () -> submit.get().join() : this::ticket);
+      for (int i = 0; i < 10; i++) {
+        ticket(); // the new history grows beyond the lost one
+      }
+
+      assertEquals(hasSeen, submit.get().handle((answer, e) -> e != null).join());
+      if (hasSeen) {
+        Await.await("the client stops", () -> client.status().state() == ClientStatus.State.FAILED);
+        assertTrue(client.status().toString().contains("HISTORY_LOST"), client.status()::toString);
+      }
+    }
   }
 
   @Test

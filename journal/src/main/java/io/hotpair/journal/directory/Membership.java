@@ -10,12 +10,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The MEMBERSHIP file, which records a directory's cluster, register and last installed view. It
  * distinguishes the directory that a member used from any other directory, and from an older copy
- * of itself. Thread-safe.
+ * of itself. It also lists the processes that were <em>complete</em>: all that they acknowledged is
+ * fsynced in this directory's journal. Thread-safe.
  */
 public final class Membership {
   static final String FILE_NAME = "MEMBERSHIP";
@@ -24,12 +27,13 @@ public final class Membership {
   private static final String CLUSTER = "cluster";
   private static final String REGISTER = "register";
   private static final String VERSION = "version";
+  private static final String COMPLETE = "complete";
 
   private final Path file;
   private final long volumeId;
   private volatile Kept kept;
 
-  private record Kept(long clusterId, long registerId, long version) {}
+  private record Kept(long clusterId, long registerId, long version, List<Long> complete) {}
 
   private Membership(Path file, long volumeId, Kept kept) {
     this.file = file;
@@ -51,9 +55,14 @@ public final class Membership {
       return new Membership(
           file,
           values.number(VOLUME),
-          new Kept(values.number(CLUSTER), values.number(REGISTER), values.number(VERSION)));
+          new Kept(
+              values.number(CLUSTER),
+              values.number(REGISTER),
+              values.number(VERSION),
+              values.numbers(COMPLETE)));
     }
-    Membership made = new Membership(file, new SecureRandom().nextLong(), new Kept(0, 0, 0));
+    Membership made =
+        new Membership(file, new SecureRandom().nextLong(), new Kept(0, 0, 0, List.of()));
     made.write(made.kept);
     return made;
   }
@@ -81,7 +90,37 @@ public final class Membership {
    * @throws JournalException if the disk fails.
    */
   public synchronized void keep(long clusterId, long registerId, long version) {
-    Kept next = new Kept(clusterId, registerId, version);
+    // Another cluster issues the same incarnations again.
+    keep(
+        new Kept(
+            clusterId,
+            registerId,
+            version,
+            clusterId == kept.clusterId ? kept.complete : List.of()));
+  }
+
+  /**
+   * Stores the incarnations of the complete processes, and fsyncs them before returning.
+   *
+   * @throws JournalException if the disk fails.
+   */
+  public synchronized void keepComplete(List<Long> incarnations) {
+    keep(new Kept(kept.clusterId, kept.registerId, kept.version, List.copyOf(incarnations)));
+  }
+
+  /** Returns the incarnations of the complete processes. */
+  public List<Long> complete() {
+    return kept.complete;
+  }
+
+  /** Withdraws the marks of all processes, before their journal is moved away. */
+  static void forgetComplete(Path directory) {
+    if (Files.exists(directory.resolve(FILE_NAME))) {
+      open(directory).keepComplete(List.of());
+    }
+  }
+
+  private void keep(Kept next) {
     if (!next.equals(kept)) {
       write(next);
       kept = next;
@@ -104,6 +143,8 @@ public final class Membership {
     values.put(CLUSTER, Long.toString(next.clusterId));
     values.put(REGISTER, Long.toString(next.registerId));
     values.put(VERSION, Long.toString(next.version));
+    values.put(
+        COMPLETE, next.complete.stream().map(String::valueOf).collect(Collectors.joining(" ")));
     try {
       DurableFiles.replace(file, KeyValueFile.format(values));
     } catch (IOException e) {

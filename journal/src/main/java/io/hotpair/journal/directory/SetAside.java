@@ -182,6 +182,7 @@ public final class SetAside {
     Path target = target(directory, number);
     Transfer transfer = values.has(KEEP) ? Transfer.COPY : Transfer.MOVE;
     requireDisks(directory, besides);
+    Membership.forgetComplete(directory);
     DurableFiles.createDirectories(target);
     NodeIdentity.copy(directory, target);
     boolean isTargetSeparate = DiskLayout.isSeparate(target.getParent());

@@ -8,8 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Stream;
 
 /** A small, human-readable file of {@code key=value} lines. */
 public final class KeyValueFile {
@@ -65,7 +67,18 @@ public final class KeyValueFile {
   }
 
   public long number(String key) {
-    String value = text(key);
+    return parse(key, text(key));
+  }
+
+  /** Returns a list of numbers that spaces separate. It is empty if the key is missing. */
+  public List<Long> numbers(String key) {
+    return Stream.of(values.getProperty(key, "").split(" "))
+        .filter(word -> !word.isEmpty())
+        .map(word -> parse(key, word))
+        .toList();
+  }
+
+  private long parse(String key, String value) {
     try {
       return Long.parseLong(value.trim());
     } catch (NumberFormatException e) {

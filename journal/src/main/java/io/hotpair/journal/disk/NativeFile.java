@@ -8,26 +8,20 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Set;
 
 /**
- * A native file descriptor that supports fdatasync(2), sync_file_range(2), posix_fadvise(2) and
- * open file description locks. Java exposes only the first, and closes a channel if the fsyncing
- * thread is interrupted.
+ * A native file descriptor that supports fdatasync(2), posix_fadvise(2) and open file description
+ * locks. Java exposes only the first, and closes a channel if the fsyncing thread is interrupted.
  *
- * <p>Writing a range is much cheaper than an fsync, but does not guarantee durability. It neither
- * commits the file system's journal nor flushes the disk's cache. This class requires 64-bit Linux
- * and is not thread-safe.
+ * <p>This class requires 64-bit Linux and is not thread-safe.
  */
 public final class NativeFile implements AutoCloseable {
   private static final boolean IS_SUPPORTED = Platform.isLinux() && Platform.is64Bit();
   private static final int READ_WRITE = 2;
   private static final int CLOSE_ON_EXEC = 0x80000;
 
-  /** SYNC_FILE_RANGE_WAIT_BEFORE, SYNC_FILE_RANGE_WRITE and SYNC_FILE_RANGE_WAIT_AFTER. */
-  private static final int WRITE_AND_WAIT = 1 | 2 | 4;
-
   private static final int DONT_NEED = 4;
+  private static final int MS_SYNC = 4;
 
   // The length of a struct statvfs in longs, and the indexes of f_files and f_favail.
   private static final int STATVFS_FIELDS = 16;
@@ -39,12 +33,6 @@ public final class NativeFile implements AutoCloseable {
   private static final short LOCKED = 1;
   private static final short UNLOCKED = 2;
   private static final int LOCK_LENGTH = 32;
-
-  /**
-   * EPERM, EINVAL, ESPIPE and ENOSYS. Sandboxes and some file systems return these errors, and none
-   * of them indicates a disk failure.
-   */
-  private static final Set<Integer> UNSUPPORTED_ERRORS = Set.of(1, 22, 29, 38);
 
   static {
     if (IS_SUPPORTED) {
@@ -66,7 +54,7 @@ public final class NativeFile implements AutoCloseable {
 
   private static native int fdatasync(int file);
 
-  private static native int sync_file_range(int file, long offset, long bytes, int flags);
+  private static native int msync(long address, long length, int flags);
 
   private static native int posix_fadvise(int file, long offset, long bytes, int advice);
 
@@ -123,29 +111,21 @@ public final class NativeFile implements AutoCloseable {
    *     reported only once.
    */
   public void force() throws IOException {
-    if (fdatasync(descriptor) != 0) {
-      int error = Native.getLastError();
-      throw new IOException("the disk reported a write error: " + describe(error));
-    }
+    requireWritten(fdatasync(descriptor));
   }
 
   /**
-   * Writes back a range of the file and waits for completion. The range may extend past the end of
-   * the file.
-   *
-   * @return false if the system does not support this call.
-   * @throws IOException if a write has failed, as in {@link #force}.
+   * Like {@link #force}, for a part of a mapped file. It begins at a page, and must stay mapped.
    */
-  public boolean write(long offset, long bytes) throws IOException {
-    if (sync_file_range(descriptor, offset, bytes, WRITE_AND_WAIT) == 0) {
-      return true;
+  public static void forceMapped(long address, long length) throws IOException {
+    requireWritten(msync(address, length, MS_SYNC));
+  }
+
+  private static void requireWritten(int result) throws IOException {
+    if (result != 0) {
+      int error = Native.getLastError();
+      throw new IOException("the disk reported a write error: " + describe(error));
     }
-    int error = Native.getLastError();
-    if (UNSUPPORTED_ERRORS.contains(error)) {
-      return false;
-    }
-    throw new IOException(
-        "cannot write " + bytes + " bytes from " + offset + " on: " + describe(error));
   }
 
   /**

@@ -10,23 +10,15 @@ import net.openhft.chronicle.bytes.BytesStore;
 public final class PageReleaser {
   /**
    * Pages are dropped in steps of this size, and this much stays resident before the current
-   * position. The step is small because the file is fsynced every second. Each page that is still
-   * resident slows that fsync and disturbs other cores.
+   * position. The step is small because the file is fsynced often. Each page that is still resident
+   * slows an fsync and disturbs other cores.
    */
   public static final long STEP_BYTES = 128 << 10;
 
   /** The start of the file stays resident, because Chronicle keeps accessing it. */
   private static final long FIRST_BYTES = 1 << 20;
 
-  private volatile long releasedTo = FIRST_BYTES;
-
-  /**
-   * Returns the position up to which pages have been dropped, or Long.MAX_VALUE if none have been
-   * dropped. Thread-safe.
-   */
-  public long releasedTo() {
-    return releasedTo == FIRST_BYTES ? Long.MAX_VALUE : releasedTo;
-  }
+  private long releasedTo = FIRST_BYTES;
 
   /** Drops the pages before a position. The block must stay mapped during the call. */
   public void leave(BytesStore<?, ?> block, long position) {

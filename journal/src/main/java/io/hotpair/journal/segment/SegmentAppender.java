@@ -4,6 +4,7 @@ import io.hotpair.journal.JournalException;
 import io.hotpair.journal.disk.FreeSpace;
 import io.hotpair.journal.disk.HeldFile;
 import io.hotpair.journal.disk.MemoryAdvice;
+import io.hotpair.journal.disk.NativeFile;
 import io.hotpair.journal.disk.PageReleaser;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -31,6 +32,11 @@ public final class SegmentAppender implements AutoCloseable {
 
   private static final ReferenceOwner PAGES = ReferenceOwner.temporary("full pages");
 
+  private static final ReferenceOwner TAIL = ReferenceOwner.temporary("fsync");
+
+  /** The whole file is fsynced once in this many bytes, which bounds what its index can lack. */
+  private static final long WHOLE_FSYNC_BYTES = 4L << 20;
+
   private final FreeSpace space;
   private final SegmentFile file;
   private final ChronicleQueue queue;
@@ -44,7 +50,12 @@ public final class SegmentAppender implements AutoCloseable {
   private final AtomicLong position = new AtomicLong();
   private final AtomicLong address = new AtomicLong();
   private final AtomicReference<BytesStore<?, ?>> mapped = new AtomicReference<>();
+
+  /** Unlike {@link #position}, this moves only once the entry's length word is final. */
+  private final AtomicLong completePosition = new AtomicLong();
+
   private final AtomicLong forcedPosition = new AtomicLong();
+  private final SegmentFile.Tail tail = this::tryForceTail;
   private volatile Path dataPath;
   private long checkedPosition;
 
@@ -161,6 +172,7 @@ public final class SegmentAppender implements AutoCloseable {
         throw e;
       }
     }
+    completePosition.setRelease(position.getPlain());
   }
 
   private void checkSpace(int length) {
@@ -172,13 +184,40 @@ public final class SegmentAppender implements AutoCloseable {
     checkedPosition = end + SPACE_CHECK_BYTES;
   }
 
-  /** Fsyncs the appended records, of which {@code lastSequence} is the last. Owner thread only. */
-  public void force(long lastSequence) throws IOException {
-    forcedPosition.setRelease(position.getPlain());
-    file.force(lastSequence);
+  /** See {@link SegmentFile#forceUnlessDone}. Thread-safe. */
+  public boolean forceUnlessDone(long sequence) throws IOException {
+    return file.forceUnlessDone(sequence, tail);
   }
 
-  /** Returns the position at which the owner thread last began an fsync, or 0. Thread-safe. */
+  /**
+   * Each append also changes Chronicle's header, and some change its index. Writing those pages
+   * would double the disk operations of an fsync. Our readers need neither: without the index, a
+   * seek is only slower. The range includes the pages that are prepared ahead, and so allocates
+   * their blocks.
+   */
+  private boolean tryForceTail() throws IOException {
+    long from = forcedPosition.getPlain();
+    long to = completePosition.getAcquire();
+    forcedPosition.setRelease(to);
+    BytesStore<?, ?> block = mapped.getAcquire();
+    if (from == 0
+        || from / WHOLE_FSYNC_BYTES != to / WHOLE_FSYNC_BYTES
+        || !block.tryReserve(TAIL)) {
+      return false;
+    }
+    try {
+      long start = from / MemoryAdvice.PAGE_BYTES * MemoryAdvice.PAGE_BYTES;
+      if (start < block.start()) {
+        return false;
+      }
+      NativeFile.forceMapped(block.addressForRead(start), block.capacity() - start);
+      return true;
+    } finally {
+      block.release(TAIL);
+    }
+  }
+
+  /** Returns the position at which the last fsync began, or 0. Thread-safe. */
   public long forcedPosition() {
     return forcedPosition.getAcquire();
   }
@@ -225,14 +264,6 @@ public final class SegmentAppender implements AutoCloseable {
         block.release(PAGES);
       }
     }
-  }
-
-  /**
-   * Returns the position up to which pages have been dropped (see {@link PageReleaser#releasedTo}).
-   * Thread-safe.
-   */
-  public long releasedTo() {
-    return pageReleaser.releasedTo();
   }
 
   /** Returns the handle that fsyncs the data file. Thread-safe. */

@@ -27,6 +27,12 @@ public final class SegmentFile implements AutoCloseable {
   private long forcedTo = -1;
   private boolean isClosed;
 
+  /** The part of the file that has been appended since the last fsync. */
+  interface Tail {
+    /** Fsyncs only that part, or returns false if the caller must fsync the whole file. */
+    boolean tryForce() throws IOException;
+  }
+
   private SegmentFile(WriteErrors errors, ForcedMark forced, NativeFile file, FileChannel channel) {
     this.errors = errors;
     this.forced = forced;
@@ -56,16 +62,20 @@ public final class SegmentFile implements AutoCloseable {
    *     superseded.
    * @throws IOException if the fsync fails, or if an earlier write to this journal failed.
    */
-  public synchronized boolean force(long sequence) throws IOException {
+  public boolean force(long sequence) throws IOException {
+    return force(sequence, () -> false);
+  }
+
+  private synchronized boolean force(long sequence, Tail tail) throws IOException {
     if (isClosed) {
       return false;
     }
     errors.requireNone();
     try {
-      if (file != null) {
-        file.force();
-      } else {
+      if (file == null) {
         channel.force(false);
+      } else if (!tail.tryForce()) {
+        file.force();
       }
     } catch (IOException e) {
       throw errors.onError(e);
@@ -76,24 +86,12 @@ public final class SegmentFile implements AutoCloseable {
   }
 
   /** Like {@link #force}, but skips the fsync if another one has covered the record meanwhile. */
-  public synchronized boolean forceUnlessDone(long sequence) throws IOException {
+  synchronized boolean forceUnlessDone(long sequence, Tail tail) throws IOException {
     if (isClosed || sequence > forcedTo) {
-      return force(sequence);
+      return force(sequence, tail);
     }
     errors.requireNone();
     return true;
-  }
-
-  /**
-   * Writes back a range of the file (see {@link NativeFile#write}). Returns immediately if the file
-   * is closed.
-   */
-  public synchronized boolean write(long offset, long bytes) throws IOException {
-    try {
-      return isClosed || file.write(offset, bytes);
-    } catch (IOException e) {
-      throw errors.onError(e);
-    }
   }
 
   @Override

@@ -13,10 +13,9 @@ import org.agrona.concurrent.Agent;
  * agent every few milliseconds on one background thread, never on the owner thread. The journal
  * works without the agent, but more appends are slow.
  *
- * <p>While the owner thread waits for an fsync after its appends, the agent touches each page only
- * once, and many pages together. One fsync then writes their zeros, and allocates their disk
- * blocks. The later fsyncs overwrite those blocks, which needs no commit of the file system's
- * journal.
+ * <p>While the journal is fsynced often, the agent touches each page only once, and many pages
+ * together. One fsync then writes their zeros, and allocates their disk blocks. The later fsyncs
+ * overwrite those blocks, which needs no commit of the file system's journal.
  *
  * <p>The agent uses madvise(2) with {@code MADV_POPULATE_WRITE}. That call never modifies a page,
  * so it cannot interfere with the appending thread. It returns an error if the mapping is gone or
@@ -47,7 +46,7 @@ public final class PageToucher implements Agent {
    */
   private static final long BULK_BYTES = 512 << 10;
 
-  /** The minimum distance that is zeroed while the owner fsyncs, half of it at a time. */
+  /** The minimum distance that is zeroed between frequent fsyncs, half of it at a time. */
   private static final long ZEROED_BYTES = 256 << 10;
 
   private final Supplier<SegmentAppender> current;

@@ -22,7 +22,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
@@ -52,14 +55,21 @@ public final class WritableSegments implements AutoCloseable {
   private final HeldSegments held;
   private final AtomicReference<List<Unforced>> unforced = new AtomicReference<>(List.of());
   private final Queue<AutoCloseable> left = new ConcurrentLinkedQueue<>();
+
+  /** The sizes of the segments that no longer grow. A long history has thousands. */
+  private final Map<SegmentId, Long> settledBytes = new ConcurrentHashMap<>();
+
   private final ReentrantLock removal = new ReentrantLock();
   private final ReentrantLock rewriting = new ReentrantLock();
   private volatile boolean isRemovalDue;
   private volatile boolean isMaintained;
   private volatile boolean isClosed;
-  private volatile SegmentAppender appender;
+  private volatile Current current = new Current(null, null);
   private HeldSegment active;
   private volatile Exception preallocationFailure;
+
+  /** The active segment, with null for both until it has begun. */
+  private record Current(SegmentId segment, SegmentAppender appender) {}
 
   /** A former active segment. Its file stays open until it has been fsynced. */
   private record Unforced(SegmentId segment, SegmentFile file) {}
@@ -84,7 +94,7 @@ public final class WritableSegments implements AutoCloseable {
 
   /** Fsyncs the existing segments that are not known to be fsynced, when the journal is opened. */
   void forceFound(long lastSequence) throws IOException {
-    assert appender == null : "the found records are fsynced before a segment follows them";
+    assert appender() == null : "the found records are fsynced before a segment follows them";
     for (SegmentId segment : map.get().effective()) {
       long end = Math.min(map.get().end(segment), lastSequence);
       Path path = store.path(segment);
@@ -104,7 +114,7 @@ public final class WritableSegments implements AutoCloseable {
    * @param lastSequence the last record to keep.
    */
   void begin(EpochTable epochs, long lastSequence) throws IOException {
-    SegmentAppender former = appender;
+    SegmentAppender former = appender();
     if (former != null) {
       force(lastSequence);
     }
@@ -166,10 +176,10 @@ public final class WritableSegments implements AutoCloseable {
     SegmentAppender made = open(next, epochs, true);
     // Queue the old segment before updating the map. A thread that fsyncs the new segment then sees
     // what it must fsync first.
-    SegmentAppender former = appender;
+    SegmentAppender former = appender();
     unforced.updateAndGet(list -> append(list, new Unforced(before, former.file())));
     left.add(former::leave);
-    appender = made;
+    current = new Current(next, made);
     map.updateAndGet(now -> now.with(next));
   }
 
@@ -230,13 +240,21 @@ public final class WritableSegments implements AutoCloseable {
     SegmentMap now = map.get();
     List<SegmentUsage> usage = new ArrayList<>();
     for (SegmentId segment : now.effective()) {
-      // If a truncation has just removed the segment, the listing is null or the lengths are 0.
-      File[] files = store.path(segment).toFile().listFiles();
-      long bytes = files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
+      boolean isSettled = segment.ordinal() < now.lastOrdinal() - 1;
+      long bytes =
+          isSettled ? settledBytes.computeIfAbsent(segment, this::measure) : measure(segment);
       long last = segment.equals(now.last()) ? lastSequence : now.end(segment);
       usage.add(new SegmentUsage(segment.firstSequence(), last, bytes));
     }
+    settledBytes.keySet().retainAll(Set.copyOf(now.effective()));
+    settledBytes.values().removeIf(bytes -> bytes == 0);
     return usage;
+  }
+
+  /** Returns 0 if a truncation or a cleaner has just removed the segment. */
+  private long measure(SegmentId segment) {
+    File[] files = store.path(segment).toFile().listFiles();
+    return files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
   }
 
   /** Closes old appenders, and the tailers that cursors have released. */
@@ -318,7 +336,7 @@ public final class WritableSegments implements AutoCloseable {
    */
   void beginBase(EpochTable history) throws IOException {
     unforced.getAndSet(List.of()).forEach(one -> one.file().close());
-    SegmentAppender former = appender;
+    SegmentAppender former = appender();
     SegmentId next = create(history, history.lastSequence(), true);
     map.set(new SegmentMap(List.of(next)));
     former.close();
@@ -329,7 +347,7 @@ public final class WritableSegments implements AutoCloseable {
   private SegmentId create(EpochTable epochs, long lastSequence, boolean isBase)
       throws IOException {
     SegmentId next = nextId(epochs, lastSequence, isBase);
-    appender = open(next, epochs, false);
+    current = new Current(next, open(next, epochs, false));
     return next;
   }
 
@@ -378,18 +396,18 @@ public final class WritableSegments implements AutoCloseable {
     return held;
   }
 
-  /** Fsyncs up to an appended record, and returns its sequence number. Thread-safe. */
-  long forceAppended(LongSupplier lastSequence) throws IOException {
+  /** Fsyncs up to a record, or up to the end if a truncation has removed it. Thread-safe. */
+  void forceUpTo(long wanted, LongSupplier lastSequence) throws IOException {
     while (true) {
       SegmentMap now = map.get();
-      long sequence = lastSequence.getAsLong();
+      long sequence = Math.min(wanted, lastSequence.getAsLong());
       // An unchanged map proves that the record is in the last segment and was not replaced by a
       // truncation. A mark beyond the segment's records would make a later loss look like
       // corruption.
       if (map.get() == now && tryForce(now, sequence)) {
-        return sequence;
+        return;
       }
-      Thread.onSpinWait();
+      Thread.yield(); // the owner thread is changing segments, and may need this core
     }
   }
 
@@ -403,10 +421,9 @@ public final class WritableSegments implements AutoCloseable {
     if (last.firstSequence() > sequence) {
       return true;
     }
-    SegmentAppender current = appender;
+    Current seen = current;
     // The owner thread may be in the middle of a roll.
-    boolean isSame = current.dataPath().startsWith(store.path(last));
-    if (isSame && current.file().forceUnlessDone(sequence)) {
+    if (seen.segment().equals(last) && seen.appender().forceUnlessDone(sequence)) {
       return true;
     }
     if (isClosed) {
@@ -455,7 +472,7 @@ public final class WritableSegments implements AutoCloseable {
     if (active.isSealed()) {
       return false;
     }
-    appender.append(buffer, offset, length);
+    appender().append(buffer, offset, length);
     // Chronicle ends an append with a compare-and-set, which orders the entry before this read. So
     // either this read sees the seal, or the copy that follows the seal has the entry.
     return !active.isSealed();
@@ -463,7 +480,7 @@ public final class WritableSegments implements AutoCloseable {
 
   void force(long lastSequence) throws IOException {
     forceBefore();
-    appender.force(lastSequence);
+    appender().file().force(lastSequence);
   }
 
   /**
@@ -486,7 +503,7 @@ public final class WritableSegments implements AutoCloseable {
 
   /** Returns the appender of the active segment. Thread-safe. */
   SegmentAppender appender() {
-    return appender;
+    return current.appender();
   }
 
   /** Returns a view for cursors that ends at the supplied sequence number. */
@@ -534,6 +551,6 @@ public final class WritableSegments implements AutoCloseable {
     isClosed = true;
     closeLeft();
     unforced.getAndSet(List.of()).forEach(one -> one.file().close());
-    CloseHelper.closeAll(spare, appender, held, pruner);
+    CloseHelper.closeAll(spare, appender(), held, pruner);
   }
 }

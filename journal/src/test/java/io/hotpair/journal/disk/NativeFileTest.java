@@ -1,8 +1,8 @@
 package io.hotpair.journal.disk;
 
 import static io.hotpair.testing.TextAssertions.assertFails;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -23,7 +23,7 @@ class NativeFileTest {
 
   @BeforeEach
   void requireSystem() {
-    assumeTrue(NativeFile.isSupported(), "skipped: only Linux writes parts of files");
+    assumeTrue(NativeFile.isSupported(), "skipped: only Linux has native files");
   }
 
   @Test
@@ -31,24 +31,6 @@ class NativeFileTest {
     Path missing = directory.resolve("missing");
     assertFails(IOException.class, () -> NativeFile.open(missing), missing + ": [2] ");
     assertTrue(Files.notExists(missing), "and does not make it");
-  }
-
-  @Test
-  void shouldLeaveAFileAsLongAsItIs() throws IOException {
-    Path path = Files.write(directory.resolve("cut"), new byte[1000]);
-    try (NativeFile file = NativeFile.open(path)) {
-      file.write(0, 4096);
-      file.write(8192, 4096);
-    }
-    assertEquals(1000, Files.size(path));
-  }
-
-  @Test
-  void shouldNotMistakeAnUnsupportedCallForADiskError() throws IOException {
-    Path path = Files.write(directory.resolve("refused"), new byte[1000]);
-    try (NativeFile file = NativeFile.open(path)) {
-      assertFalse(file.write(-4096, 4096), "there is no such part");
-    }
   }
 
   /** A profiler's signal handler may set errno. This test's handler is a function that fails. */
@@ -71,7 +53,6 @@ class NativeFileTest {
       for (int i = 0; i < 50 || (signals.get() < 1_000 && !profiler.isDone()); i++) {
         try (NativeFile file = NativeFile.open(path)) {
           file.force();
-          assertTrue(file.write(0, 1000));
         }
       }
     } finally {
@@ -89,8 +70,7 @@ class NativeFileTest {
   void shouldOpenAFileWhateverItsName() throws IOException {
     Path path = Files.write(directory.resolve("a file, 100 %"), new byte[1000]);
     try (NativeFile file = NativeFile.open(path)) {
-      file.force();
-      assertTrue(file.write(0, 1000));
+      assertDoesNotThrow(file::force);
     }
   }
 

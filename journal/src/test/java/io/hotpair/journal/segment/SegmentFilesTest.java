@@ -38,12 +38,12 @@ class SegmentFilesTest {
   void shouldReportAnFsyncOnlyWhileItIsOpenAndNoWriteHasFailed() throws IOException {
     WriteErrors errors = new WriteErrors(directory);
     SegmentFile file = SegmentFile.open(segment, errors);
-    assertTrue(file.forceUnlessDone(5));
+    assertTrue(file.forceUnlessDone(5, () -> false));
     assertEquals(5, ForcedMark.read(segment));
     errors.onError(new IOException("a bad disk"));
-    assertThrows(IOException.class, () -> file.forceUnlessDone(4));
+    assertThrows(IOException.class, () -> file.forceUnlessDone(4, () -> false));
     file.close();
-    assertFalse(file.forceUnlessDone(4));
+    assertFalse(file.forceUnlessDone(4, () -> false));
   }
 
   @Test

@@ -56,18 +56,16 @@ class FailedWriteTest {
   }
 
   @Test
-  void shouldNeverReportAsFsyncedAfterAFailedWriteBehind() throws IOException {
+  void shouldNeverReportAsFsyncedAfterAFailedWriteBack() throws IOException {
     ChronicleJournal journal = open();
-    WriteBehind writer = journal.writeBehind(256 << 10);
     fixture.append(journal, 1, PAYLOAD, 10);
-    assertEquals(10, journal.forceAppended());
-    assertEquals(0, writer.doWork(), "it begins here");
+    journal.forceUpTo(10);
     fixture.append(journal, 1, PAYLOAD, 5 * RECORDS);
     disk.refuse();
-    assertFails(JournalException.class, () -> writeAll(writer), "Check the disk");
+    disk.write();
     disk.accept();
 
-    assertThrows(JournalException.class, journal::forceAppended);
+    assertFails(JournalException.class, () -> journal.forceUpTo(RECORDS), "Check the disk");
     assertThrows(JournalException.class, () -> journal.forceUpTo(RECORDS));
     assertThrows(JournalException.class, () -> fixture.append(journal, 1, PAYLOAD));
     assertThrows(JournalException.class, journal::close);
@@ -79,10 +77,10 @@ class FailedWriteTest {
     ChronicleJournal journal = open();
     fixture.append(journal, 1, PAYLOAD, RECORDS);
     disk.refuse();
-    assertThrows(JournalException.class, journal::forceAppended);
+    assertThrows(JournalException.class, () -> journal.forceUpTo(RECORDS));
     disk.accept();
 
-    assertThrows(JournalException.class, journal::forceAppended);
+    assertThrows(JournalException.class, () -> journal.forceUpTo(RECORDS));
     assertThrows(JournalException.class, journal::force);
     assertThrows(JournalException.class, journal::close);
     assertRecoversFromDisk(0);
@@ -123,16 +121,6 @@ class FailedWriteTest {
     Files.createDirectory(data);
 
     assertFails(JournalException.class, this::open, "remount the file system");
-  }
-
-  /**
-   * Writes every full chunk. The first chunks may succeed, because their blocks are already
-   * allocated.
-   */
-  private static void writeAll(WriteBehind writer) {
-    while (writer.doWork() > 0) {
-      // continue with the next chunk
-    }
   }
 
   private void append(WritableSegments segments, int first, int last) {

@@ -68,8 +68,9 @@ class JournalRaceTest {
       segments.begin(epochs, 0);
       appendAnything(segments, epochs, 1, 10);
       long[] last = {10};
-      long forced =
-          segments.forceAppended(() -> {
+      segments.forceUpTo(
+          10,
+          () -> {
             long before = last[0];
             if (before == 10) {
               last[0] = 6;
@@ -77,7 +78,6 @@ class JournalRaceTest {
             }
             return before;
           });
-      assertEquals(6, forced);
       assertEquals(6, segments.map().last().firstSequence());
       assertEquals(6, ForcedMark.read(last(segments)));
     }

@@ -38,6 +38,7 @@ class PageToucherTest {
   private final UnsafeBuffer record = new UnsafeBuffer(new byte[100]);
   private WritableSegments segments;
   private PageToucher toucher;
+  private long appended;
 
   @BeforeEach
   void open() throws IOException {
@@ -76,7 +77,7 @@ class PageToucherTest {
   }
 
   @Test
-  void shouldZeroPagesInLongStepsAndWithoutReadAheadWhileTheOwnerFsyncs() throws IOException {
+  void shouldZeroPagesInLongStepsAndWithoutReadAheadBetweenFsyncs() throws IOException {
     requireLinuxThatMakesPagesReady();
     appendAndForce(1);
     long readyTo = toucher.readyTo();
@@ -97,7 +98,8 @@ class PageToucherTest {
     for (int i = 0; i < records; i++) {
       segments.append(record, 0, record.capacity());
     }
-    segments.force(0);
+    appended += records;
+    segments.forceUpTo(appended, () -> appended);
     toucher.doWork();
   }
 

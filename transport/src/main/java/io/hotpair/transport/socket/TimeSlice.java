@@ -12,7 +12,7 @@ import java.nio.file.Path;
  * the running thread's takes the core at once. Its share of the core stays the same, and it needs
  * no privilege. Earlier kernels ignore the value.
  */
-final class TimeSlice {
+public final class TimeSlice {
   /** The shortest slice that the kernel grants. */
   static final int SLICE_NS = 100_000;
 
@@ -60,7 +60,7 @@ final class TimeSlice {
   }
 
   /** Applies to the calling thread, unless that has another scheduling policy than the default. */
-  static void shorten() {
+  public static void shorten() {
     if (!IS_AVAILABLE) {
       return;
     }

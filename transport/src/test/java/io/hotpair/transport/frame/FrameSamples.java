@@ -79,18 +79,22 @@ public final class FrameSamples {
             "StreamAnswered",
             10);
     Map<String, byte[]> frames = all();
-    frames.put("Join", shortJoin(frames.get("Join")));
+    frames.put("Join", withBlockOf(SHORT_JOIN_BLOCK_LENGTH, frames.get("Join")));
+    frames.put(
+        "Heartbeat",
+        withBlockOf(HeartbeatEncoder.appendedEncodingOffset(), frames.get("Heartbeat")));
+    frames.put("View", withBlockOf(ViewEncoder.lossCodeEncodingOffset(), frames.get("View")));
     frames.forEach(
         (name, frame) -> frame[VERSION_OFFSET] = later.getOrDefault(name, 6).byteValue());
     return frames;
   }
 
-  private static byte[] shortJoin(byte[] frame) {
-    int blockEnd = MessageHeaderEncoder.ENCODED_LENGTH + SHORT_JOIN_BLOCK_LENGTH;
-    int tailStart = MessageHeaderEncoder.ENCODED_LENGTH + JoinEncoder.BLOCK_LENGTH;
+  private static byte[] withBlockOf(int blockLength, byte[] frame) {
+    int blockEnd = MessageHeaderEncoder.ENCODED_LENGTH + blockLength;
+    int tailStart = MessageHeaderEncoder.ENCODED_LENGTH + new UnsafeBuffer(frame).getShort(0);
     UnsafeBuffer to = new UnsafeBuffer(Arrays.copyOf(frame, blockEnd + frame.length - tailStart));
     to.putBytes(blockEnd, frame, tailStart, frame.length - tailStart);
-    to.putShort(0, (short) SHORT_JOIN_BLOCK_LENGTH);
+    to.putShort(0, (short) blockLength);
     return to.byteArray();
   }
 

@@ -7,6 +7,7 @@ import io.hotpair.engine.internal.client.Completer;
 import io.hotpair.engine.internal.client.Connection;
 import io.hotpair.engine.internal.client.Reconnector;
 import io.hotpair.engine.internal.client.SilenceNotices;
+import io.hotpair.engine.kernel.client.SeenHistory;
 import io.hotpair.engine.kernel.client.Silence;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.engine.session.SessionName;
@@ -64,6 +65,9 @@ final class AsyncSession {
 
   /** Why the last connection ended. Null while the session is open. */
   private String lastProblem;
+
+  /** What the earlier connections have seen. */
+  private SeenHistory seen = SeenHistory.NONE;
 
   private long primaryHeardNs;
 
@@ -157,6 +161,17 @@ final class AsyncSession {
   }
 
   private int onOpenConnection(long nowNs) {
+    String loss = state == State.OPEN ? null : connection.history().lossOf(seen);
+    if (loss != null) {
+      endWith(
+          State.FAILED,
+          OperationQueue.UNKNOWN,
+          NoticeCode.HISTORY_LOST.message(
+              "The client has stopped, because "
+                  + loss
+                  + ". Reconcile its operations, then start a new client."));
+      return 1;
+    }
     primaryHeardNs = nowNs - connection.silenceNs();
     // The polling client notices a lost session only while it has requests in flight.
     if (connection.silenceNs() > maxIdleSilenceNs && !operations.hasInFlight()) {
@@ -183,6 +198,9 @@ final class AsyncSession {
     if (ended.next != State.CONNECTING) {
       stop(ended.next, ended.lastApplied, ended.problem);
       return;
+    }
+    if (state == State.OPEN) {
+      seen = connection.history().upTo(seen.lastSeen());
     }
     state = State.CONNECTING;
     lastProblem = ended.problem;

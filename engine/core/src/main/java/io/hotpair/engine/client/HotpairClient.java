@@ -11,6 +11,7 @@ import io.hotpair.engine.internal.threads.UseGuard;
 import io.hotpair.engine.kernel.client.ClientSession;
 import io.hotpair.engine.kernel.client.QueryMode;
 import io.hotpair.engine.kernel.client.Reply;
+import io.hotpair.engine.kernel.client.SeenHistory;
 import io.hotpair.engine.kernel.client.SessionConfig;
 import io.hotpair.engine.kernel.client.SessionOptions;
 import io.hotpair.engine.kernel.client.Silence;
@@ -378,6 +379,10 @@ public final class HotpairClient implements AutoCloseable {
 
   SessionConfig config() {
     return session.config();
+  }
+
+  SeenHistory history() {
+    return session.history();
   }
 
   long firstGeneration() {

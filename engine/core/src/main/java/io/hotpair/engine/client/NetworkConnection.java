@@ -3,6 +3,7 @@ package io.hotpair.engine.client;
 import io.hotpair.engine.internal.client.Connection;
 import io.hotpair.engine.internal.host.IdleMode;
 import io.hotpair.engine.kernel.client.QueryMode;
+import io.hotpair.engine.kernel.client.SeenHistory;
 import io.hotpair.engine.kernel.client.SessionConfig;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import java.util.concurrent.locks.LockSupport;
@@ -53,6 +54,11 @@ final class NetworkConnection implements Connection {
   @Override
   public SessionConfig config() {
     return client.config();
+  }
+
+  @Override
+  public SeenHistory history() {
+    return client.history();
   }
 
   @Override

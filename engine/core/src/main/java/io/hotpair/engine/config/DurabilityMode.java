@@ -10,8 +10,8 @@ public enum DurabilityMode {
    * lost if both hosts lose power.
    */
   MAPPED,
-  /** Waits for an fsync only while the primary has no hot standby. */
+  /** Answers from memory, and waits for an fsync only while the primary has no hot standby. */
   FORCED_WHEN_ALONE,
-  /** Always waits for an fsync. */
+  /** Always waits for an fsync. This is the default. */
   FORCED
 }

@@ -9,5 +9,10 @@ public enum RetentionPolicy {
   /** The segments are moved to {@code hotpair.retention.archive.dir}. */
   ARCHIVE,
   /** The segments stay in the journal. */
-  KEEP
+  KEEP,
+  /**
+   * The oldest segments are deleted once the history is larger than the disk's free space. This is
+   * the default.
+   */
+  SPACE
 }

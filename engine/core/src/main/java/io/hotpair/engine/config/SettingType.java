@@ -80,7 +80,8 @@ sealed interface SettingType {
     enum Constraint {
       NONE("a whole number"),
       POWER_OF_TWO("a power of two"),
-      MULTIPLE_OF_32("a multiple of 32");
+      MULTIPLE_OF_32("a multiple of 32"),
+      ZERO_OR_A_MEBIBYTE("0 or at least 1048576, as a whole number");
 
       private final String description;
 
@@ -93,6 +94,7 @@ sealed interface SettingType {
           case NONE -> true;
           case POWER_OF_TWO -> Long.bitCount(number) == 1;
           case MULTIPLE_OF_32 -> number % 32 == 0;
+          case ZERO_OR_A_MEBIBYTE -> number == 0 || number >= 1 << 20;
         };
       }
     }

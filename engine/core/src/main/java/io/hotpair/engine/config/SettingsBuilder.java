@@ -191,7 +191,7 @@ public final class SettingsBuilder {
     return set(Setting.SNAPSHOT_INTERVAL_S, interval);
   }
 
-  /** Sets how long outputs are kept for subscribers ({@link Setting#OUTPUT_LOG_HOURS}). */
+  /** Sets the age at which outputs are deleted ({@link Setting#OUTPUT_LOG_HOURS}). */
   public SettingsBuilder outputRetention(Duration time) {
     return set(Setting.OUTPUT_LOG_HOURS, time);
   }

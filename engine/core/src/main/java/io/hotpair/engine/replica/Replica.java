@@ -320,7 +320,9 @@ public final class Replica implements AutoCloseable {
         || settings.warmUp == WarmUpMode.FAILOVER) {
       return wiring.start(this::onDivergence, () -> {});
     }
-    try (LaunchWarmUp first = LaunchWarmUp.start(settings.directory.resolve(STAGE), log)) {
+    try (LaunchWarmUp first =
+        LaunchWarmUp.start(
+            settings.directory.resolve(STAGE), settings.pipeline.durability(), log)) {
       return wiring.start(this::onDivergence, first::await);
     }
   }
@@ -335,7 +337,11 @@ public final class Replica implements AutoCloseable {
     return new WarmUpAgent(
         stage,
         wiring.epochClock(),
-        new WarmUpAgent.RealNode(node.sharedRole(), node.host(), wiring.journal()::lastSequence),
+        new WarmUpAgent.RealNode(
+            node.sharedRole(),
+            node.host(),
+            wiring.journal()::lastSequence,
+            settings.pipeline.durability()),
         log,
         settings.warmUp,
         dataPath::run);

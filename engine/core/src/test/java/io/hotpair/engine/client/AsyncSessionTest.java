@@ -17,6 +17,7 @@ import io.hotpair.engine.client.Request.Kind;
 import io.hotpair.engine.internal.client.Completer;
 import io.hotpair.engine.internal.client.Reconnector;
 import io.hotpair.engine.internal.client.SilenceNotices;
+import io.hotpair.engine.kernel.client.SeenHistory;
 import io.hotpair.engine.kernel.client.Silence;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.engine.session.SessionName;
@@ -30,6 +31,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The outcome that each request gets (C1, C2), in simulated time. */
 class AsyncSessionTest {
@@ -365,6 +368,33 @@ class AsyncSessionTest {
     run();
     assertEquals(State.FAILED, session.state());
     assertTrue(session.problem(nowNs).startsWith("HISTORY_LOST"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, 5, 0, OPEN", // the same history
+    "1, 9, 20, OPEN",
+    "1, 9, 19, FAILED",
+    "2, 5, 0, FAILED", // a new cluster
+    "1, 0, 0, OPEN" // a node of release 0.5.0
+  })
+  void shouldNotContinueBehindWhatAnEarlierSessionHasSeen(
+      long clusterId, long lossEpoch, long lastKept, State state) {
+    startAnonymous();
+    connection.history = new SeenHistory(1, 5, 0, 20);
+    reconnect();
+    connection.history = new SeenHistory(1, 5, 0, 0);
+    connection.open();
+    run();
+    reconnect();
+    var _ = submit("a", LONG_S);
+
+    connection.history = new SeenHistory(clusterId, lossEpoch, lastKept, 0);
+    connection.open();
+    run();
+
+    assertEquals(state, session.state());
+    assertEquals(state == State.OPEN ? List.of("1 a") : List.of(), connection.offered);
   }
 
   @Test

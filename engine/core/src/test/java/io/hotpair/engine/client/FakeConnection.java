@@ -2,6 +2,7 @@ package io.hotpair.engine.client;
 
 import io.hotpair.engine.internal.client.Connection;
 import io.hotpair.engine.kernel.client.QueryMode;
+import io.hotpair.engine.kernel.client.SeenHistory;
 import io.hotpair.engine.kernel.client.SessionConfig;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.session.NamedSession;
@@ -32,6 +33,7 @@ final class FakeConnection implements Connection {
   volatile boolean isEchoing;
   volatile long silenceNs;
   volatile boolean isClosed;
+  volatile SeenHistory history = SeenHistory.NONE;
 
   private final AnswerListener listener;
   private final Queue<Consumer<AnswerListener>> events = new ConcurrentLinkedQueue<>();
@@ -122,6 +124,11 @@ final class FakeConnection implements Connection {
         TimeUnit.MILLISECONDS.toNanos(Integer.MAX_VALUE),
         0,
         ReplicatedState.RULES);
+  }
+
+  @Override
+  public SeenHistory history() {
+    return history;
   }
 
   @Override

@@ -30,6 +30,8 @@ final class CommandGroups {
                   "restore",
                   "resume",
                   "skip",
+                  "accept-loss",
+                  "declare-rollback",
                   "accept-replay",
                   "rules",
                   "wire")),

@@ -12,9 +12,11 @@ import io.hotpair.engine.lab.commands.SimulateCommand;
 import io.hotpair.engine.lab.commands.SoakCommand;
 import io.hotpair.engine.lab.commands.TrialCommand;
 import io.hotpair.engine.operator.commands.AcceptCommand;
+import io.hotpair.engine.operator.commands.AcceptLossCommand;
 import io.hotpair.engine.operator.commands.AcceptReplayCommand;
 import io.hotpair.engine.operator.commands.BackupCommand;
 import io.hotpair.engine.operator.commands.ConsoleCommand;
+import io.hotpair.engine.operator.commands.DeclareRollbackCommand;
 import io.hotpair.engine.operator.commands.DrainCommand;
 import io.hotpair.engine.operator.commands.FeedCommand;
 import io.hotpair.engine.operator.commands.FollowCommand;
@@ -89,7 +91,9 @@ import picocli.CommandLine.Command;
       ResumeCommand.class,
       WireCommand.class,
       SkipCommand.class,
+      AcceptLossCommand.class,
       AcceptReplayCommand.class,
+      DeclareRollbackCommand.class,
       PlanCommand.class,
       JournalCommand.class,
       SimulateCommand.class,

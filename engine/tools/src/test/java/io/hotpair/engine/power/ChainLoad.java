@@ -1,13 +1,16 @@
 package io.hotpair.engine.power;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.client.AsyncClient;
 import io.hotpair.engine.client.AsyncClientContext;
+import io.hotpair.engine.client.ClientStatus;
 import io.hotpair.engine.client.FollowerContext;
 import io.hotpair.engine.client.Output;
 import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.kernel.model.LastLoss;
 import io.hotpair.testing.Await;
 import java.time.Duration;
 import java.util.NavigableMap;
@@ -92,6 +95,21 @@ final class ChainLoad implements AutoCloseable {
   void awaitAnswers(int more) {
     long target = acknowledged() + more;
     Await.THREADS.until(() -> "answers: " + client.status(), () -> acknowledged() >= target);
+  }
+
+  /** Returns the cause of the last loss that the service was told of, or an empty text. */
+  String lastLossCause() {
+    int cause = client.query(new byte[1], Duration.ofMinutes(2)).join().buffer().getInt(0);
+    return cause < 0 ? "" : LastLoss.causeOf(cause).name();
+  }
+
+  /** Waits until the client has stopped rather than continue behind its answers, and closes it. */
+  void awaitLossOfHistory() {
+    Await.THREADS.until(
+        () -> "a stop: " + client.status(),
+        () -> client.status().state() == ClientStatus.State.FAILED);
+    assertTrue(client.status().toString().contains("HISTORY_LOST"), client.status()::toString);
+    client.close();
   }
 
   long acknowledged() {

@@ -1,10 +1,16 @@
 package io.hotpair.engine.power;
 
+import io.hotpair.engine.kernel.model.LastLoss;
+import io.hotpair.engine.service.HistoryLoss;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.engine.service.SnapshotInput;
+import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.testing.LongStateService;
+import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** Answers with its state, and publishes it: the number of operations, and a hash of them all. */
 public final class ChainService extends LongStateService {
@@ -12,6 +18,7 @@ public final class ChainService extends LongStateService {
   private static final int OUTPUT_BYTES = 400;
 
   private Outputs outputs;
+  private int lastLossCause = -1;
 
   static long count(long state) {
     return state >>> Integer.SIZE;
@@ -34,7 +41,30 @@ public final class ChainService extends LongStateService {
   }
 
   @Override
+  public void onHistoryLoss(HistoryLoss loss) {
+    lastLossCause = LastLoss.codeOf(loss.cause());
+  }
+
+  @Override
+  public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
+    answer.putInt(0, lastLossCause);
+    return Integer.BYTES;
+  }
+
+  @Override
   public long digest() {
     return state;
+  }
+
+  @Override
+  public void writeSnapshot(SnapshotOutput output) {
+    super.writeSnapshot(output);
+    output.frame(new UnsafeBuffer(new byte[] {(byte) lastLossCause}), 0, 1);
+  }
+
+  @Override
+  public void readSnapshot(SnapshotInput input) {
+    super.readSnapshot(input);
+    input.poll((frame, offset, length) -> lastLossCause = frame.getByte(offset));
   }
 }

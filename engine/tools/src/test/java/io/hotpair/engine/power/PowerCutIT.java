@@ -14,6 +14,7 @@ import io.hotpair.journal.directory.NodeIdentity;
 import io.hotpair.journal.directory.SetAside;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.testing.Await;
+import io.hotpair.testing.Program;
 import io.hotpair.testing.TestFiles;
 import io.hotpair.testing.TestTimeouts;
 import java.io.IOException;
@@ -25,6 +26,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -40,6 +43,16 @@ class PowerCutIT {
   private static final int MINUTES = Integer.getInteger("power.minutes", 0);
   private static final String FILE_SYSTEM = System.getProperty("power.fs", "ext4");
 
+  /** Stands for no setting, which must mean {@code forced}. */
+  private static final String DEFAULT = "default";
+
+  private static final String ROLL_BACK =
+      """
+      set -e
+      find "$1" -mindepth 1 -maxdepth 1 -type d -exec rm -r {} +
+      cp -a "$2/." "$1"
+      """;
+
   /** The hosts that lose power. */
   private enum Cut {
     ALL,
@@ -51,7 +64,7 @@ class PowerCutIT {
 
     /** The durability table of docs/concepts/promises.md. */
     boolean mayLoseOperations(String durability) {
-      return (this == ALL && !durability.equals("forced"))
+      return (this == ALL && !durability.equals(DEFAULT))
           || (this == ONE_BY_ONE && durability.equals("mapped"));
     }
   }
@@ -68,7 +81,7 @@ class PowerCutIT {
   private ChainLoad load;
 
   static List<String> durabilities() {
-    return MINUTES == 0 ? List.of("forced") : List.of("mapped", "forced-when-alone", "forced");
+    return MINUTES == 0 ? List.of(DEFAULT) : List.of("mapped", "forced-when-alone", DEFAULT);
   }
 
   @Tag("gate")
@@ -83,6 +96,7 @@ class PowerCutIT {
     }
     cutAndRecover(Cut.ALL, durability);
     cutAndRecover(Cut.PRIMARY, durability);
+    cutAndRecover(Cut.ONE_BY_ONE, durability);
     while (System.nanoTime() - endNs < 0) {
       cutAndRecover(Cut.values()[random.nextInt(Cut.values().length)], durability);
     }
@@ -91,10 +105,67 @@ class PowerCutIT {
   /** The node with forced durability has every acknowledged operation, whichever role it has. */
   @Test
   void shouldLoseNothingIfOnlyOneNodeIsForced() throws IOException {
-    startCluster("forced", "mapped");
-    cutAndRecover(Cut.ALL, "forced");
-    cutAndRecover(Cut.PRIMARY, "forced");
-    cutAndRecover(Cut.ALL, "forced");
+    startCluster(DEFAULT, "mapped");
+    cutAndRecover(Cut.ALL, DEFAULT);
+    cutAndRecover(Cut.PRIMARY, DEFAULT);
+    cutAndRecover(Cut.ALL, DEFAULT);
+  }
+
+  @Test
+  void shouldReportALossFromMemoryOnlyAfterAPowerFailure() throws IOException {
+    startCluster("forced-when-alone", "forced-when-alone");
+    load.start();
+    load.awaitAnswers(1_000);
+    stopAll();
+    load.close();
+    bootAll();
+    assertEquals(0, load.connect());
+    assertEquals("", load.lastLossCause());
+
+    cutAndRecover(Cut.ALL, "forced-when-alone");
+    assertEquals("POWER_FAILURE", load.lastLossCause());
+  }
+
+  @Test
+  void shouldReportADeclaredRollbackBeforeTheFirstOperation() throws IOException {
+    startCluster(DEFAULT, DEFAULT);
+    load.close();
+    stopAll();
+    List<PoweredHost> hosts = List.of(nodes.get(0), nodes.get(1), watchdog);
+    hosts.forEach(host -> Program.of("cp", "-a", host.data(), host.path("copy")).expect(0));
+    bootAll();
+    load.connect();
+    load.start();
+    load.awaitAnswers(100);
+    stopAll();
+    // Like the rollback of a volume, this keeps the inodes of the lock files.
+    hosts.forEach(
+        host -> Program.of("sh", "-c", ROLL_BACK, "sh", host.data(), host.path("copy")).expect(0));
+
+    watchdog.boot();
+    decide("declare-rollback");
+    for (PoweredHost node : nodes) {
+      node.boot();
+    }
+    awaitPair();
+
+    load.awaitLossOfHistory();
+    assertTrue(load.connect() >= 100);
+    assertEquals("ROLLBACK", load.lastLossCause());
+    run(watchdog.options(), "status", "--check");
+  }
+
+  private void stopAll() {
+    watchdog.stop();
+    nodes.forEach(PoweredHost::stop);
+  }
+
+  private void bootAll() throws IOException {
+    watchdog.boot();
+    for (PoweredHost node : nodes) {
+      node.boot();
+    }
+    awaitPair();
   }
 
   @Tag("gate")
@@ -147,7 +218,10 @@ class PowerCutIT {
               "node",
               config,
               "--set=hotpair.node.id=" + id,
-              "--set=hotpair.durability=" + durabilities[id]));
+              "--set=hotpair.force.interval.us=0"));
+      if (!durabilities[id].equals(DEFAULT)) {
+        nodes.get(id).options().add("--set=hotpair.durability=" + durabilities[id]);
+      }
     }
     watchdog.boot("--create");
     for (PoweredHost node : nodes) {
@@ -194,6 +268,46 @@ class PowerCutIT {
             acknowledged);
     System.out.println(outcome);
     assertTrue(lost == 0 || cut.mayLoseOperations(durability), outcome);
+    if (cut.mayLoseOperations(durability)) {
+      confirmLoss();
+    } else if (PoweredHost.OLDER_JARS == null && nodes.stream().allMatch(PowerCutIT::isDefault)) {
+      assertEquals("", load.lastLossCause(), "a loss is reported");
+    }
+  }
+
+  private static boolean isDefault(PoweredHost node) {
+    return node.options().stream().noneMatch(option -> option.contains("hotpair.durability"));
+  }
+
+  private void confirmLoss() {
+    List<PoweredHost> hosts = List.of(nodes.get(0), nodes.get(1), watchdog);
+    for (PoweredHost host : hosts) {
+      CommandRun check =
+          CommandRun.of(List.of("status", "--check"), host.options().toArray(String[]::new));
+      assertEquals(3, check.exitCode(), check.out());
+      assertTrue(check.out().contains("LOSS_UNCONFIRMED"), check.out());
+    }
+    decide("accept-loss");
+    for (PoweredHost host : hosts) {
+      Await.COMMANDS.until(
+          "the check passes",
+          () ->
+              CommandRun.of(List.of("status", "--check"), host.options().toArray(String[]::new))
+                      .exitCode()
+                  == 0);
+    }
+  }
+
+  /** Runs a command without a terminal, and then again with the version that it has shown. */
+  private void decide(String command) {
+    String[] options = watchdog.options().toArray(String[]::new);
+    Matcher shown =
+        Await.COMMANDS.state(
+            () ->
+                Pattern.compile("--yes ([0-9.]*[0-9])")
+                    .matcher(CommandRun.of(List.of(command), options).err()),
+            Matcher::find);
+    run(watchdog.options(), command, "--yes", shown.group(1));
   }
 
   private List<PoweredHost> cutPower(Cut cut) throws IOException {
@@ -248,7 +362,7 @@ class PowerCutIT {
     CommandRun run = CommandRun.of("journal", "verify", node.data().toString());
     // Outputs can reach the disk before their records. The node's next start removes them.
     boolean areOutputsAhead =
-        !node.options().contains("--set=hotpair.durability=forced")
+        !isDefault(node)
             && run.err().matches("(?s).*output \\d+ comes from .* which is not in the journal.*");
     assertTrue(run.exitCode() == 0 || areOutputsAhead, run.out() + run.err());
     Path givenUp = node.data().resolve(SetAside.DIRECTORY_NAME);

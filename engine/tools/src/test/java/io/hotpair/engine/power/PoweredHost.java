@@ -33,6 +33,10 @@ final class PoweredHost implements AutoCloseable {
   private final String verb;
   private final LoopDisk disk;
   private final List<String> options = new ArrayList<>();
+
+  /** The command that runs the process, such as a tracer that slows its disk. */
+  final List<String> wrapper = new ArrayList<>();
+
   private Process process;
   private EventTail events;
   private String role = "";
@@ -72,7 +76,7 @@ final class PoweredHost implements AutoCloseable {
       launcher.set(classPath, OLDER_JARS + "/*:" + launcher.get(classPath));
     }
     process =
-        Program.of("unshare", "-m", "sh", "-c", BOOT, root, launcher, verb, options, more)
+        Program.of("unshare", "-m", "sh", "-c", BOOT, root, wrapper, launcher, verb, options, more)
             .start(log());
   }
 
@@ -105,13 +109,20 @@ final class PoweredHost implements AutoCloseable {
     return Path.of(root + ".out");
   }
 
-  @Override
-  public void close() {
+  /** Stops the process in order, which also frees its shared memory. */
+  void stop() {
     if (process != null) {
-      process.destroy(); // a clean exit frees the shared memory
+      process.descendants().forEach(ProcessHandle::destroy);
+      process.destroy();
       process.onExit().completeOnTimeout(process, 20, TimeUnit.SECONDS).join();
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly().onExit().join();
     }
+  }
+
+  @Override
+  public void close() {
+    stop();
     disk.close();
   }
 }

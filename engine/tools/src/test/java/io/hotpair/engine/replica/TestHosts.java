@@ -16,7 +16,7 @@ public final class TestHosts {
     LaunchProfile usual = context.profile;
     context.profile =
         new LaunchProfile(
-            usual.protocol(), usual.registration(), systemRoot, 1 << 20, usual.driver());
+            usual.protocol(), usual.registration(), systemRoot, 1 << 20, false, usual.driver());
     return new TestReplica(context);
   }
 

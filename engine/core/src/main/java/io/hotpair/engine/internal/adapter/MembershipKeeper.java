@@ -1,10 +1,13 @@
 package io.hotpair.engine.internal.adapter;
 
 import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.membership.CompleteMarks;
 import io.hotpair.engine.kernel.node.membership.FollowedRegister;
 import io.hotpair.engine.kernel.node.membership.StoredRegister;
 import io.hotpair.engine.protocol.Member;
+import io.hotpair.journal.Journal;
 import io.hotpair.transport.frame.ClusterId;
+import java.util.List;
 
 /**
  * Stores the id of the watchdog register that the node follows, and the version of the last view
@@ -17,6 +20,7 @@ public final class MembershipKeeper {
   private final FollowedRegister register;
   private final Node node;
   private final int nodeId;
+  private final boolean isForced;
   private final ClusterId cluster;
 
   /**
@@ -41,11 +45,11 @@ public final class MembershipKeeper {
      */
     void keep(long clusterId, long registerId, long version);
 
-    /**
-     * Returns the sequence of the last journal record that is known to be fsynced. That record may
-     * have been truncated since.
-     */
-    long forced();
+    /** Returns the incarnations in this directory's {@link CompleteMarks}. */
+    List<Long> complete();
+
+    /** Replaces those incarnations. They are on disk when this method returns. */
+    void keepComplete(List<Long> incarnations);
 
     /**
      * Returns the lock file's inode if the file may have been replaced since the launch, or else 0.
@@ -61,6 +65,7 @@ public final class MembershipKeeper {
     this.store = store;
     this.node = node;
     nodeId = node.protocol().self().nodeId();
+    isForced = node.protocol().position().isAlwaysFsynced();
     register = node.keptRegister().followed();
     if (store.clusterId() != ClusterId.UNKNOWN) {
       cluster.set(store.clusterId());
@@ -79,15 +84,40 @@ public final class MembershipKeeper {
     if (version > 0 || register.wanted() != register.id()) {
       store(ClusterId.UNKNOWN, register.wanted(), version);
     }
+    mark(node.sharedRole().incarnation(), isForced); // a watchdog may have registered it again
   }
 
   /**
    * Stores the id of the cluster that has registered this process, and that cluster's register id.
-   * Both ids are on disk when this method returns. Thread-safe.
+   * Both ids are on disk when this method returns, and so is whether the process is complete (H2).
+   * Thread-safe.
    */
-  void join(long clusterId, long registerId) {
+  void join(long clusterId, long registerId, long incarnation) {
     store(clusterId, registerId, 0);
+    mark(incarnation, isForced);
     cluster.set(clusterId);
+  }
+
+  /** Marks this process as complete. Call this only after the node's threads have stopped (H2). */
+  public void onStopped(Journal journal) {
+    journal.force();
+    mark(node.sharedRole().incarnation(), true);
+  }
+
+  private synchronized void mark(long incarnation, boolean isComplete) {
+    List<Long> marks = store.complete();
+    if (incarnation != 0 && CompleteMarks.contains(marks, incarnation) != isComplete) {
+      Member self = new Member(nodeId, incarnation);
+      store.keepComplete(CompleteMarks.update(marks, self, isComplete, node.keptRegister().kept()));
+    }
+  }
+
+  /**
+   * Returns the incarnation that the installed view names if that process was complete, or else 0.
+   */
+  long completeMember() {
+    long named = node.protocol().view().incarnationOf(nodeId);
+    return CompleteMarks.contains(store.complete(), named) ? named : 0;
   }
 
   /**

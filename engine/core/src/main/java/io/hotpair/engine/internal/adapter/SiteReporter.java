@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.adapter;
 
 import io.hotpair.engine.internal.host.ClockOffsets;
 import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.membership.HeldPosition;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.Journal;
@@ -39,9 +40,10 @@ final class SiteReporter {
     }
     sentAtNs = nowNs;
     int primaryId = protocol.view().primaryId();
-    if (journal.lastSequence() != lastSequence || journal.epochs().lastEpoch() != lastEpoch) {
-      lastSequence = journal.lastSequence();
-      lastEpoch = journal.epochs().lastEpoch();
+    HeldPosition position = protocol.position();
+    if (position.held() != lastSequence || position.heldEpoch() != lastEpoch) {
+      lastSequence = position.held();
+      lastEpoch = position.heldEpoch();
       timestampNs = 0;
       isTimestampRead = false;
     } else if (!isTimestampRead

@@ -28,7 +28,6 @@ public final class TransportPeerOutput implements PeerOutput {
   private final MutableDirectBuffer frame = new UnsafeBuffer(new byte[PeerFrame.MAX_LENGTH]);
   private final UnsafeBuffer relayedBytes = new UnsafeBuffer(0, 0);
   private final Runnable driver;
-  private final Runnable drain;
   private final Runnable sender;
   private ReplicaProtocol protocol;
   private NodeStreams transport;
@@ -38,13 +37,11 @@ public final class TransportPeerOutput implements PeerOutput {
    *
    * @param driver an action that runs one duty cycle of the media driver, provided that this thread
    *     is responsible for the driver.
-   * @param drain an action that runs such duty cycles while the driver has work.
    * @param sender an action that makes the media driver send, on the apply thread.
    */
-  public TransportPeerOutput(int nodeId, Runnable driver, Runnable drain, Runnable sender) {
+  public TransportPeerOutput(int nodeId, Runnable driver, Runnable sender) {
     this.nodeId = nodeId;
     this.driver = driver;
-    this.drain = drain;
     this.sender = sender;
   }
 
@@ -117,11 +114,6 @@ public final class TransportPeerOutput implements PeerOutput {
   @Override
   public void flush() {
     driver.run();
-  }
-
-  @Override
-  public void flushAll() {
-    drain.run();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.client;
 
 import io.hotpair.engine.kernel.client.QueryMode;
+import io.hotpair.engine.kernel.client.SeenHistory;
 import io.hotpair.engine.kernel.client.SessionConfig;
 import org.agrona.DirectBuffer;
 
@@ -24,6 +25,9 @@ public interface Connection extends AutoCloseable {
 
   /** Returns the cluster's limits, which are known once the session is open. */
   SessionConfig config();
+
+  /** Returns the history that the session has seen, also after its end. */
+  SeenHistory history();
 
   /** Returns the generation with which the open name was created, or 0 if that is unknown. */
   long firstGeneration();

@@ -6,6 +6,7 @@ import io.hotpair.engine.internal.adapter.Registration;
 import io.hotpair.engine.internal.counters.NodeCounters;
 import io.hotpair.engine.internal.host.ClockNotices;
 import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.host.LossNotice;
 import io.hotpair.engine.internal.host.TimeAheadNotice;
 import io.hotpair.engine.internal.launch.ReplicaPlan;
 import io.hotpair.engine.internal.storage.NodeStorage;
@@ -18,7 +19,6 @@ import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.RepairTrigger;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.protocol.Member;
-import io.hotpair.journal.Journal;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -35,9 +35,9 @@ public final class NodeMonitor {
   private static final long JOIN_SAMPLE_NS = 1_000_000_000;
 
   private final Node node;
-  private final Journal journal;
   private final HostClocks clocks;
   private final ClockNotices clockNotices;
+  private final LossNotice lossNotice;
   private final OffsetMonitor offsets;
 
   /** Null if the application has its own clock, which may show any time. */
@@ -68,7 +68,7 @@ public final class NodeMonitor {
     this.clocks = clocks;
     this.counters = counters;
     this.upkeep = upkeep;
-    journal = files.journal();
+    lossNotice = new LossNotice(plan.log().notices());
     joinNotices = new JoinNotices(plan.log().notices());
     slowJoiners =
         new SlowJoinerNotice(
@@ -111,7 +111,10 @@ public final class NodeMonitor {
     counters.cluster(membersSilentNs(protocol, nowNs), protocol.announced(), clocks.offsetNs());
     counters.primarySilent(protocol.primarySilentNs(nowNs));
     counters.progress(
-        journal.lastSequence(), protocol.committed(), applied, protocol.watchdogSilentNs(nowNs));
+        protocol.position().held(),
+        protocol.committed(),
+        applied,
+        protocol.watchdogSilentNs(nowNs));
     // Others only seem silent during this node's own pause, which has a notice of its own.
     if (nowNs - lastDutyNs >= PAUSE_NS) {
       resumedNs = nowNs;
@@ -126,6 +129,7 @@ public final class NodeMonitor {
           node.applied(),
           nowNs);
     }
+    lossNotice.update(node.keptRegister().kept().loss());
     watchJoin(protocol, nowNs);
     slowJoiners.onDuty(protocol, nowNs);
   }

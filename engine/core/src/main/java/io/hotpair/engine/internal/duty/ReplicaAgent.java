@@ -5,6 +5,7 @@ import io.hotpair.engine.internal.adapter.NodeAdapters;
 import io.hotpair.engine.internal.adapter.Registration;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import io.hotpair.transport.streams.NodeTransport;
 import java.util.function.IntUnaryOperator;
@@ -15,7 +16,7 @@ import org.agrona.concurrent.Agent;
  * blocks.
  */
 public final class ReplicaAgent implements Agent {
-  /** Covers the heartbeats that arrive during a slow fsync. Acks and views wait behind them. */
+  /** Covers the heartbeats that arrive during a pause. Acks and views wait behind them. */
   private static final int CONTROL_LIMIT = 1024;
 
   /** The maximum number of frames with operations or records per duty cycle. */
@@ -48,6 +49,7 @@ public final class ReplicaAgent implements Agent {
   private final MediaDriverLauncher driver;
   private final NodeTransport transport;
   private final Node node;
+  private final FsyncAgents fsyncs;
   private final IntUnaryOperator clients;
   private final WakingPorts clientPorts;
   private final WakingPorts peerPorts;
@@ -68,12 +70,14 @@ public final class ReplicaAgent implements Agent {
       MediaDriverLauncher driver,
       NodeTransport transport,
       Node node,
+      FsyncAgents fsyncs,
       NodeAdapters adapters,
       NodeMonitor monitor,
       FailureLatch failure) {
     this.driver = driver;
     this.transport = transport;
     this.node = node;
+    this.fsyncs = fsyncs;
     clients = transport::pollIngress;
     clientPorts = new WakingPorts(driver::endWaitsOn, transport.ingressPort());
     peerPorts = new WakingPorts(driver::endWaitsOn, transport.peerPorts());
@@ -106,7 +110,12 @@ public final class ReplicaAgent implements Agent {
     int records = transport.pollRecords(TURN_LIMIT);
     work += records;
     long nowNs = System.nanoTime();
+    long position = primaryPosition();
     work += node.onDuty(nowNs);
+    if (primaryPosition() != position) {
+      driver.send(); // the standby waits for this ack, or for these records (D1)
+    }
+    fsyncs.onDuty(nowNs);
     updateClientReception(nowNs);
     decline(node.protocol().isInactive());
     chooseWhatWakes(nowNs);
@@ -117,7 +126,7 @@ public final class ReplicaAgent implements Agent {
     }
     boolean isDutyDue = node.isDutyDue();
     if (isDutyDue || work > 0) {
-      nowNs = System.nanoTime(); // a heartbeat may have become due during an fsync
+      nowNs = System.nanoTime(); // a heartbeat may have become due meanwhile
     }
     if (isDutyDue) {
       work += node.onDuty(nowNs);
@@ -125,6 +134,7 @@ public final class ReplicaAgent implements Agent {
     if (received > 0 && node.protocol().isSequencing()) {
       driver.send(); // the records leave before the heartbeat, and before older ones are applied
     }
+    fsyncs.onDuty(nowNs); // after the send, because the standby's fsync has the longer way
     long divergedAt = failure.divergedAt();
     work += registration.onDuty(transport.control(), nowNs);
     if (!registration.isRegistered()) {
@@ -146,6 +156,14 @@ public final class ReplicaAgent implements Agent {
       report(nowNs);
     }
     return work;
+  }
+
+  /** Returns a number that changes when a primary's fsync has ended, or its next one is due. */
+  private long primaryPosition() {
+    ReplicaProtocol protocol = node.protocol();
+    return protocol.isSequencing() && protocol.position().isFsyncDue()
+        ? protocol.position().held() + protocol.sendable()
+        : 0;
   }
 
   /** Sends the heartbeat, and updates the counters, if they are due. */

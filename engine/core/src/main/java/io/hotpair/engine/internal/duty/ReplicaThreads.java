@@ -14,7 +14,6 @@ import io.hotpair.engine.internal.launch.ReplicaPlan;
 import io.hotpair.engine.internal.launch.ReplicaSettings;
 import io.hotpair.engine.internal.liveness.LivenessClient;
 import io.hotpair.engine.internal.liveness.LivenessListener;
-import io.hotpair.engine.internal.storage.PeriodicForce;
 import io.hotpair.engine.internal.threads.Activity;
 import io.hotpair.engine.internal.threads.AgentThread;
 import io.hotpair.engine.internal.threads.Pulse;
@@ -22,7 +21,6 @@ import io.hotpair.engine.internal.threads.UseGuard;
 import io.hotpair.engine.kernel.model.ProcessIds;
 import io.hotpair.engine.kernel.model.Site;
 import io.hotpair.engine.kernel.node.Node;
-import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.transport.driver.MediaDriverLauncher;
@@ -30,6 +28,7 @@ import io.hotpair.transport.frame.ClusterId;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -72,6 +71,8 @@ public final class ReplicaThreads implements AutoCloseable {
    * Removes this replica's agents from a shared thread. Null if the replica uses no shared thread.
    */
   private AutoCloseable shared;
+
+  private List<FsyncAgent> fsyncs = List.of();
 
   /** Null unless the application drives the duty cycle. */
   private AgentInvoker invoker;
@@ -223,22 +224,15 @@ public final class ReplicaThreads implements AutoCloseable {
     }
   }
 
-  /** Starts the tasks that pre-touch the journal's pages and flush its records to the disk. */
-  public void startJournalTasks(ChronicleJournal journal) {
+  /** Starts the task that pre-touches the journal's pages. */
+  public void startPageToucher(ChronicleJournal journal) {
     startIsolatedOnActivity(journal.pageToucher(), PAGES_IDLE_NS);
-    if (settings.pipeline.durability() == Durability.FORCED) {
-      return; // appending waits for the disk anyway
-    }
-    if (settings.forceRecords > 0 || settings.forceIntervalNs > 0) {
-      PeriodicForce force =
-          new PeriodicForce(
-              journal, settings.forceRecords, settings.forceIntervalNs, SystemNanoClock.INSTANCE);
-      repeat("hotpair-force", force::doWork, force.lookIntervalNs());
-    } else if (settings.writeBehindBytes > 0) {
-      start(
-          activity.idleStrategy(BACKGROUND_IDLE_NS),
-          journal.writeBehind(settings.writeBehindBytes));
-    }
+  }
+
+  /** Call this before {@link #startDuties}, so that commits go on until the duty threads end. */
+  public void startFsyncs(FsyncAgents agents) {
+    fsyncs = agents.all();
+    fsyncs.forEach(agent -> start(agent, agent));
   }
 
   private void start(IdleStrategy idle, Agent agent) {
@@ -251,6 +245,7 @@ public final class ReplicaThreads implements AutoCloseable {
     callerTurns.shut();
     callerTurns.awaitIdle();
     activity.end();
+    fsyncs.forEach(FsyncAgent::expectEnd);
     while (!runners.isEmpty()) {
       CloseHelper.quietClose(runners.pop());
     }

@@ -28,7 +28,7 @@ final class SlowJoinerNotice {
   SlowJoinerNotice(Notices notices, Collection<Integer> nodeIds, PeerTimeouts timeouts) {
     this.notices = notices;
     ids = nodeIds.stream().mapToInt(id -> id).toArray();
-    timeoutNs = timeouts.answerNs();
+    timeoutNs = timeouts.silenceNs();
   }
 
   void onDuty(ReplicaProtocol protocol, long nowNs) {
@@ -70,7 +70,7 @@ final class SlowJoinerNotice {
               + id
               + " cannot join, so it cannot take over. The round trip to that node takes about "
               + TimeUnit.NANOSECONDS.toMillis(roundTripNs)
-              + " ms, including any fsyncs, and the admission timeout is "
+              + " ms, and the admission timeout is "
               + TimeUnit.NANOSECONDS.toMillis(timeoutNs)
               + " ms. Set hotpair.patience.floor.us to at least "
               + PeerTimeouts.ROUND_TRIPS_IN_FLOOR

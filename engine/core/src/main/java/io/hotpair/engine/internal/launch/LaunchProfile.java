@@ -14,6 +14,7 @@ import org.agrona.ErrorHandler;
  *
  * @param systemRoot where the host's machine id and boot id are read.
  * @param journalBlockBytes the size by which a journal file grows.
+ * @param isScratch whether the node belongs to a warm-up, whose journal no commit fsyncs.
  * @param driver launches the media driver of a replica that shares none.
  */
 public record LaunchProfile(
@@ -21,6 +22,7 @@ public record LaunchProfile(
     RegistrationTimings registration,
     Path systemRoot,
     int journalBlockBytes,
+    boolean isScratch,
     BiFunction<ReplicaSettings, ErrorHandler, MediaDriverLauncher> driver) {
   public static final LaunchProfile PRODUCTION =
       new LaunchProfile(
@@ -28,6 +30,7 @@ public record LaunchProfile(
           RegistrationTimings.DEFAULT,
           StorageIdentityReader.SYSTEM,
           ChronicleJournal.Context.DEFAULT_BLOCK_BYTES,
+          false,
           (node, errors) -> node.host.driver().forNode(node.nodeId, errors));
 
   /** A node of the warm-up starts at once, and has small files and buffers. */
@@ -37,6 +40,7 @@ public record LaunchProfile(
           RegistrationTimings.DEFAULT.withoutDiscovery(),
           StorageIdentityReader.SYSTEM,
           4 << 20,
+          true,
           (node, errors) -> node.host.driver().forScratchNode(errors));
 
   /** Returns a copy that waits neither for JIT compilation nor for a second cluster of its name. */
@@ -46,6 +50,7 @@ public record LaunchProfile(
         registration.withoutDiscovery(),
         systemRoot,
         journalBlockBytes,
+        isScratch,
         driver);
   }
 }

@@ -10,14 +10,17 @@ import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.OutOfMemory;
 import io.hotpair.engine.internal.host.SiteSettings;
 import io.hotpair.engine.internal.snapshot.JvmHeap;
+import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.PeerTimeouts;
 import io.hotpair.engine.kernel.node.membership.Probation;
+import io.hotpair.engine.kernel.node.ports.FsyncSettings;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.journal.writer.ChronicleJournal;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.agrona.BitUtil;
 
@@ -75,20 +78,6 @@ public final class ReplicaSettings {
   public final long heartbeatIntervalNs;
   public final long stallTimeoutNs;
 
-  /**
-   * The record count and the delay that trigger a background fsync. A value of 0 disables that
-   * trigger.
-   */
-  public final long forceRecords;
-
-  public final long forceIntervalNs;
-
-  /**
-   * The chunk size in which the journal is written back to disk in the background, or 0 for no
-   * write-back. This value applies only if no setting enables fsyncs.
-   */
-  public final long writeBehindBytes;
-
   public ReplicaSettings(Settings settings, Host host) {
     all = settings;
     this.host = host;
@@ -113,9 +102,6 @@ public final class ReplicaSettings {
             ? HeartbeatSender.UNAWAITED_INTERVAL_NS
             : Math.min(intervalNs, LONGEST_HEARTBEAT_NS);
     stallTimeoutNs = settings.getDuration(Setting.STALL_TIMEOUT_MS).toNanos();
-    forceRecords = readForce(Setting.FORCE_RECORDS);
-    forceIntervalNs = TimeUnit.MICROSECONDS.toNanos(readForce(Setting.FORCE_INTERVAL_US));
-    writeBehindBytes = settings.getLong(Setting.WRITE_BEHIND_KIB) << 10;
     WarmUpMode mode = WarmUpMode.of(settings);
     warmUp = isObserver ? WarmUpMode.OFF : mode;
     clusterName = settings.get(Setting.CLUSTER);
@@ -126,8 +112,7 @@ public final class ReplicaSettings {
   public static PeerTimeouts timeoutsOf(Settings all) {
     return PeerTimeouts.of(
         all.getDuration(Setting.PATIENCE_FLOOR_US).toNanos(),
-        all.getDuration(Setting.PATIENCE_CEILING_US).toNanos(),
-        all.getEnum(Setting.DURABILITY, Durability.class));
+        all.getDuration(Setting.PATIENCE_CEILING_US).toNanos());
   }
 
   private PipelineSettings readPipeline() {
@@ -140,12 +125,14 @@ public final class ReplicaSettings {
         all.getInt(Setting.CLIENTS_MAX),
         all.getDuration(Setting.SESSION_TIMEOUT_MS).toNanos(),
         all.getEnum(Setting.DURABILITY, Durability.class),
+        readFsyncs(),
         new PipelineSettings.Waits(
             Math.max(SEND_TIMEOUT_NS, timeouts.roundTripNs()),
             all.getDuration(Setting.ACK_HOLD_US).toNanos(),
             all.getDuration(Setting.SECOND_ANSWER_US).toNanos(),
             stageNs(all),
-            shareOfTimeoutNs(all, BACKLOGS_IN_TIMEOUT)));
+            shareOfTimeoutNs(all, BACKLOGS_IN_TIMEOUT)),
+        Capacities.PRODUCTION);
   }
 
   /** Returns the limits of a probation. The watchdog sees a stall as slightly longer than it is. */
@@ -182,14 +169,14 @@ public final class ReplicaSettings {
     return slots;
   }
 
-  private long readForce(Setting setting) {
-    long value = all.getLong(setting);
-    if (value > 0 && pipeline.durability() == Durability.FORCED) {
-      throw all.refuse(
-          setting,
-          "must be 0, because hotpair.durability = forced fsyncs every record before its answer");
-    }
-    return value;
+  /** Without a progress timeout, a hung disk must still end this node's membership. */
+  private FsyncSettings readFsyncs() {
+    Duration progress = all.getDuration(Setting.PROGRESS_TIMEOUT_MS);
+    return new FsyncSettings(
+        all.getDuration(Setting.FORCE_INTERVAL_US).toNanos(),
+        all.getLong(Setting.FORCE_RECORDS),
+        all.getLong(Setting.WRITE_BEHIND_KIB) << 10,
+        (progress.isZero() ? all.getDuration(Setting.STALL_TIMEOUT_MS) : progress).toNanos());
   }
 
   /**

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
  * @param keep the number of snapshots to keep.
  * @param policy what happens to old journal segments.
  * @param archive the directory for archived segments, or null.
+ * @param historyBytes the greatest size of the history, or 0 if only the free space limits it.
  * @param holdRecords the maximum number of records that are kept for a joining replica.
  * @param diskLowBytes the free disk space below which intake is paused.
  */
@@ -29,6 +30,7 @@ public record SnapshotSettings(
     int keep,
     RetentionPolicy policy,
     Path archive,
+    long historyBytes,
     long holdRecords,
     long diskLowBytes) {
   private static final int UNPACED = 100;
@@ -39,6 +41,7 @@ public record SnapshotSettings(
 
   private static final long MIN_SEGMENT_BYTES = 16 << 20;
   private static final long MAX_SEGMENT_BYTES = 1 << 30;
+  private static final long SHORT_HISTORY_BYTES = 1 << 30;
 
   /**
    * How far a joining replica must be behind to get a snapshot instead of records, as a multiple of
@@ -49,11 +52,32 @@ public record SnapshotSettings(
 
   /**
    * Returns how many records a joining replica must be behind to get a snapshot instead of the
-   * records. If old journal segments are kept or archived, returns 0, which disables this shortcut.
-   * The shortcut would leave a permanent gap in the replica's journal.
+   * records, or 0 if it never does. The snapshot replaces the replica's whole journal. A replica
+   * that keeps history therefore waits for as many records as it would lose, up to a fixed number.
+   *
+   * @param lastSequence the replica's last record.
    */
-  public long shortcutRecords() {
-    return policy == RetentionPolicy.DELETE ? RECORDS_TO_REPLAY * schedule.replayRecords() : 0;
+  public long shortcutRecords(long lastSequence) {
+    long least = RECORDS_TO_REPLAY * schedule.replayRecords();
+    return switch (policy) {
+      case KEEP, ARCHIVE -> 0;
+      case DELETE -> least;
+      case SPACE -> least == 0 ? 0 : Math.max(least, Math.min(lastSequence, holdRecords));
+    };
+  }
+
+  /** Returns the policy in effect. Whoever counts the snapshots to keep wants no older ones. */
+  public static RetentionPolicy policyOf(Settings settings) {
+    return settings.isGiven(Setting.SNAPSHOT_KEEP) && !settings.isGiven(Setting.RETENTION)
+        ? RetentionPolicy.DELETE
+        : settings.getEnum(Setting.RETENTION, RetentionPolicy.class);
+  }
+
+  /** Returns the settings of a cluster that is only tried out, and must not take half of a disk. */
+  public static Settings withShortHistory(Settings settings) {
+    return settings.isGiven(Setting.RETENTION_BYTES)
+        ? settings
+        : settings.with(Setting.RETENTION_BYTES, SHORT_HISTORY_BYTES);
   }
 
   /** Returns the target size of a journal segment. The journal is pruned only in whole segments. */
@@ -73,7 +97,7 @@ public record SnapshotSettings(
   }
 
   static SnapshotSettings of(Settings settings) {
-    RetentionPolicy policy = settings.getEnum(Setting.RETENTION, RetentionPolicy.class);
+    RetentionPolicy policy = policyOf(settings);
     String archive = settings.get(Setting.RETENTION_ARCHIVE_DIR);
     if (policy == RetentionPolicy.ARCHIVE && archive.isEmpty()) {
       throw settings.refuse(Setting.RETENTION_ARCHIVE_DIR, "must be set to archive segments");
@@ -92,6 +116,7 @@ public record SnapshotSettings(
         settings.getInt(Setting.SNAPSHOT_KEEP),
         policy,
         policy == RetentionPolicy.ARCHIVE ? Path.of(archive) : null,
+        settings.getLong(Setting.RETENTION_BYTES),
         settings.getLong(Setting.RETENTION_HOLD_RECORDS),
         settings.getLong(Setting.DISK_LOW_BYTES));
   }

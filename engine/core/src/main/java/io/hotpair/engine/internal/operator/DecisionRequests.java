@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.util.concurrent.Future;
 
 /**
- * Passes requests from {@code hotpair promote} and {@code hotpair accept} to a watchdog on the same
- * host. The command first asks for a plan, which changes nothing, and then confirms that plan. A
- * set of nodes is passed as a bit mask of node ids.
+ * Passes an operator's decisions, such as {@code hotpair promote}, to a watchdog on the same host.
+ * The command first asks for a plan, which changes nothing, and then confirms that plan. A set of
+ * nodes is passed as a bit mask of node ids.
  */
 public final class DecisionRequests extends OperatorRequests {
   private static final int PLAN = 0;
@@ -61,6 +61,16 @@ public final class DecisionRequests extends OperatorRequests {
   /** Returns the request channel for accepting moved directories or a moved register. */
   public static DecisionRequests ofAcceptances(Path directory) {
     return new DecisionRequests(directory, "ACCEPT", "accepted");
+  }
+
+  /** Returns the request channel for declaring a rollback in place (H2). */
+  public static DecisionRequests ofRollbacks(Path directory) {
+    return new DecisionRequests(directory, "ROLLBACK", "declared");
+  }
+
+  /** Returns the request channel for confirming a loss (H2). */
+  public static DecisionRequests ofLosses(Path directory) {
+    return new DecisionRequests(directory, "LOSS", "accepted");
   }
 
   /**

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 import org.agrona.CloseHelper;
 
 /**
@@ -23,7 +24,7 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
 
   private final SnapshotStore store;
   private final CatchUpFiles files;
-  private final long shortcutRecords;
+  private final LongUnaryOperator shortcutRecords;
   private final Pacer pacer;
   private final SnapshotEvents events;
   private final IncomingSnapshot incoming;
@@ -35,12 +36,14 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
   private volatile ServedFile served;
 
   private volatile Runnable restoring;
+  private volatile long firstOutputToSend;
 
   /**
    * Creates an instance, and picks up any partial snapshot that an earlier process received.
    *
-   * @param shortcutRecords the number of missing records from which a joining replica is sent a
-   *     snapshot, even though the journal has the records. With 0, the records are always sent.
+   * @param shortcutRecords maps a joining replica's last record to the number of missing records
+   *     from which it is sent a snapshot, even though the journal has the records. With 0, the
+   *     records are always sent.
    * @param pacer the pacer of the thread that calls {@link #work}
    */
   public FileSnapshotTransfers(
@@ -48,7 +51,7 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
       CatchUpFiles files,
       String cluster,
       String service,
-      long shortcutRecords,
+      LongUnaryOperator shortcutRecords,
       Pacer pacer,
       SnapshotEvents events) {
     this.store = store;
@@ -64,9 +67,10 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
   public long shortcut(long lastSequence) {
     SnapshotStore.Newest newest = store.newest();
     long saved = newest.sequence() - lastSequence;
+    long least = shortcutRecords.applyAsLong(lastSequence);
     boolean isShorter =
-        shortcutRecords > 0
-            && saved >= shortcutRecords
+        least > 0
+            && saved >= least
             && newest.isWorth(saved)
             && !store.openProof.isSuspect(newest.sequence());
     return isShorter || lastSequence < baseline().sequence() ? newest.sequence() : 0;
@@ -126,6 +130,16 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
   @Override
   public boolean hasSpaceForOutputs() {
     return incoming.hasSpace();
+  }
+
+  @Override
+  public long firstOutputToSend() {
+    return firstOutputToSend;
+  }
+
+  /** Thread-safe. */
+  public void firstOutputToSend(long position) {
+    firstOutputToSend = position;
   }
 
   /**

@@ -5,10 +5,11 @@ import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.journal.writer.SegmentedJournal;
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes all but the newest few snapshots, and prunes the journal up to the oldest retained
- * snapshot. Records that a joining replica still needs are kept.
+ * Finds what neither a restart nor a joining replica needs: all but the newest few snapshots, and
+ * the journal up to the oldest of those. It deletes that, or leaves it to a {@link JournalHistory}.
  *
  * <p>A snapshot from the primary does not count while it is ahead of the journal. Until that
  * snapshot is installed, crash recovery needs the older files. Use this class from a single
@@ -24,6 +25,7 @@ public final class Retention {
   private final LongSupplier heldFrom;
   private final Pacer pacer;
   private final SnapshotEvents events;
+  private @Nullable JournalHistory history;
   private long verifiedSequence;
 
   /**
@@ -48,6 +50,11 @@ public final class Retention {
     this.events = events;
   }
 
+  /** Keeps what is no longer needed while it fits the budget (E3). */
+  public void keepWithin(HistoryBudget budget) {
+    history = new JournalHistory(store, journal, budget);
+  }
+
   /**
    * Deletes the snapshots and journal records that are no longer needed.
    *
@@ -69,16 +76,19 @@ public final class Retention {
       }
       return false;
     }
-    for (SnapshotStore.Entry old : entries.subList(keep, entries.size())) {
-      store.delete(old);
-    }
+    List<SnapshotStore.Entry> older = entries.subList(keep, entries.size());
     long first = journal.firstSequence();
     long needed = heldFrom.getAsLong();
-    journal.prune(Math.min(oldest.sequence(), needed - 1));
+    if (history == null) {
+      older.forEach(store::delete);
+      journal.prune(Math.min(oldest.sequence(), needed - 1));
+    } else {
+      history.trim(older, Math.min(oldest.sequence(), needed - 1));
+    }
     if (journal.firstSequence() != first) {
       events.onPruned(journal.firstSequence());
     }
-    return needed > KEEP_ALL && needed <= oldest.sequence();
+    return history == null && needed > KEEP_ALL && needed <= oldest.sequence();
   }
 
   private List<SnapshotStore.Entry> entries() {

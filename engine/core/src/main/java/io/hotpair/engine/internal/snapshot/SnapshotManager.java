@@ -133,6 +133,11 @@ public final class SnapshotManager {
     return interval.isOverdue();
   }
 
+  /** Makes the next {@link #work} look for files to delete, if a proof allows that. */
+  public void requestCleanup() {
+    policy.requestCleanup();
+  }
+
   private void begin() {
     boolean isRequested = request.isPending();
     // Keep the record while waiting, because a busy node's digest always trails its position.

@@ -252,6 +252,10 @@ public final class SnapshotProof {
     return state;
   }
 
+  public boolean isWaived() {
+    return state == State.WAIVED;
+  }
+
   boolean isPassedFor(RuleVersions inForce) {
     return state.isPassed() && rules.service() == inForce.service();
   }

@@ -262,6 +262,9 @@ public record ProcessState(
     if (noticeCodes().containsValue(NoticeCode.FILES_MISSING.name())) {
       troubles.add("files in its directory are gone");
     }
+    if (noticeCodes().containsValue(NoticeCode.LOSS_UNCONFIRMED.name())) {
+      troubles.add("acknowledged operations may be LOST, and nobody has confirmed that");
+    }
     if (isNode()) {
       addOfNode(troubles);
     } else {

@@ -14,27 +14,19 @@ import io.hotpair.journal.directory.Membership;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.transport.channel.Topology;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 
-/**
- * Maintains the membership file in a replica's directory, and periodically fsyncs the replica's
- * journal (I2).
- */
+/** Maintains the membership file in a replica's directory (I2). */
 public final class NodeDirectory implements MembershipKeeper.Store {
-  private static final long FORCE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
   private final Membership membership;
   private final ChronicleJournal journal;
-  private volatile long forced;
   private volatile long lockInode;
-  private long forcedRecords;
-  private long nextForceNs = System.nanoTime() + FORCE_INTERVAL_NS;
 
   public NodeDirectory(Path directory, ChronicleJournal journal) {
     membership = Membership.open(directory);
     this.journal = journal;
-    forced = journal.lastSequence(); // opening a journal fsyncs it
   }
 
   /**
@@ -84,20 +76,6 @@ public final class NodeDirectory implements MembershipKeeper.Store {
     return membership.rewriteDeleted();
   }
 
-  /** Fsyncs the journal once a second. Call this on a background thread. */
-  public void forceIfDue() {
-    long nowNs = System.nanoTime();
-    if (nowNs - nextForceNs < 0) {
-      return;
-    }
-    nextForceNs = nowNs + FORCE_INTERVAL_NS;
-    long appended = journal.appendedRecords();
-    if (appended != forcedRecords) {
-      forced = journal.forceAppended();
-      forcedRecords = appended;
-    }
-  }
-
   @Override
   public long clusterId() {
     return membership.clusterId();
@@ -119,7 +97,12 @@ public final class NodeDirectory implements MembershipKeeper.Store {
   }
 
   @Override
-  public long forced() {
-    return forced;
+  public List<Long> complete() {
+    return membership.complete();
+  }
+
+  @Override
+  public void keepComplete(List<Long> incarnations) {
+    membership.keepComplete(incarnations);
   }
 }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.storage;
 
+import io.hotpair.engine.internal.snapshot.FileSnapshotTransfers;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.NodeSetup;
 import io.hotpair.engine.kernel.outputs.LaggingFeeds;
@@ -31,10 +32,11 @@ public final class NodeOutputs implements Agent {
   private final NanoClock clock;
   private final EpochClock retentionClock;
   private final Agent toucher;
-  private final PeriodicForce force;
   private final OutputRetention retention;
+  private final FileSnapshotTransfers transfers;
   private final StorageHealth health;
   private long nextUpkeepNs;
+  private long nextForceNs;
 
   /** Returns the ports with which to create the node, and then this agent. */
   public static NodeSetup.OutputPorts ports(NodeStorage files, LinkHolds holds, Runnable wake) {
@@ -51,12 +53,13 @@ public final class NodeOutputs implements Agent {
     retentionClock =
         new RetentionClock(node::appliedTimestampNs, files.port.wallClock(), files.port.ageClock());
     nextUpkeepNs = clock.nanoTime();
+    nextForceNs = nextUpkeepNs + FORCE_NS;
     health = files.health;
+    transfers = files.snapshots().transfers();
     retention =
-        new OutputRetention(plan.outputs(), files.snapshots().transfers()::outputBytesToFree);
+        new OutputRetention(plan.outputs(), files.snapshots().budget, transfers::outputBytesToFree);
     log = node.replicated().outputStreams() == null ? null : files.outputLog();
     toucher = log == null ? null : log.pageToucher();
-    force = log == null ? null : new PeriodicForce(log, 0, FORCE_NS, clock);
     sender = node.outputs();
   }
 
@@ -70,8 +73,16 @@ public final class NodeOutputs implements Agent {
         nextUpkeepNs = nowNs + UPKEEP_NS;
         health.maintain(log, StorageHealth.Task.OUTPUT_PREALLOCATION);
         prune();
+        long recent = retention.firstRecent();
+        transfers.firstOutputToSend(
+            recent <= log.firstSequence() || recent > log.lastSequence()
+                ? 0
+                : Math.min(recent, holds.heldFrom()));
       }
-      force.doWork();
+      if (nowNs - nextForceNs >= 0) {
+        nextForceNs = nowNs + FORCE_NS;
+        log.forceUpTo(log.lastSequence());
+      }
     }
     return count;
   }

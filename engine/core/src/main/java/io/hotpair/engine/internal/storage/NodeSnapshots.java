@@ -4,8 +4,10 @@ import io.hotpair.engine.config.RetentionPolicy;
 import io.hotpair.engine.internal.launch.SnapshotSettings;
 import io.hotpair.engine.internal.snapshot.CatchUpFiles;
 import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
+import io.hotpair.engine.internal.snapshot.Disk;
 import io.hotpair.engine.internal.snapshot.FileSnapshotTransfers;
 import io.hotpair.engine.internal.snapshot.HeapGuard;
+import io.hotpair.engine.internal.snapshot.HistoryBudget;
 import io.hotpair.engine.internal.snapshot.JournalSource;
 import io.hotpair.engine.internal.snapshot.OutputRebuilder;
 import io.hotpair.engine.internal.snapshot.Pacer;
@@ -17,13 +19,16 @@ import io.hotpair.engine.internal.snapshot.SnapshotProof;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
 import io.hotpair.engine.internal.threads.Pulse;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.journal.Journal;
+import io.hotpair.journal.directory.DiskLayout;
 import io.hotpair.journal.writer.SegmentedJournal;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -48,6 +53,8 @@ public final class NodeSnapshots implements AutoCloseable {
   private final FileSnapshotTransfers transfers;
   private final CatchUpFiles catchUpFiles;
   private final HeapGuard heap;
+  final HistoryBudget budget;
+  private final List<Path> logDirectories;
   private final Pulse pulse = new Pulse();
 
   /** Null if the node takes no snapshots. */
@@ -83,15 +90,31 @@ public final class NodeSnapshots implements AutoCloseable {
             catchUpFiles,
             cluster,
             plan.service().get(),
-            settings.shortcutRecords(),
+            settings::shortcutRecords,
             pacer,
             events);
+    logDirectories = DiskLayout.ofLogs(plan.directory());
+    budget =
+        new HistoryBudget(
+            () -> spareBytes(port.disk()),
+            settings.historyBytes(),
+            plan.capacities().get(Capacity.LEAST_HISTORY_BYTES),
+            clock);
     factory = plan.factory();
     heap = new HeapGuard(port.heap(), factory == null ? 0 : factory.initialBytes());
     if (factory != null && factory.probeFailure() != null) {
       events.onNotTaken(
           0, "the service factory threw " + SnapshotException.describe(factory.probeFailure()));
     }
+  }
+
+  /** The parts of the history may be on several disks, of which the fullest counts. */
+  private long spareBytes(Disk disk) {
+    long freeBytes = disk.freeBytes(store.directory());
+    for (Path directory : logDirectories) {
+      freeBytes = Math.min(freeBytes, disk.freeBytes(directory));
+    }
+    return freeBytes - settings.diskLowBytes();
   }
 
   public FileSnapshotTransfers transfers() {
@@ -163,26 +186,28 @@ public final class NodeSnapshots implements AutoCloseable {
 
     isReplayUnconfirmed = node::isReplayUnconfirmed;
     var subject = new Snapshotter.Subject(factory, cluster, plan.sessionWindow());
+    SnapshotProof proof = new SnapshotProof(store, events, clock);
     snapshotter =
-        new Snapshotter(
-            store,
-            new LiveJournal(journal, node),
-            subject,
-            pacer,
-            heap,
-            new SnapshotProof(store, events, clock));
+        new Snapshotter(store, new LiveJournal(journal, node), subject, pacer, heap, proof);
+    Retention retention =
+        new Retention(store, journal, settings.keep(), () -> heldFrom(node, proof), pacer, events);
+    if (settings.policy() == RetentionPolicy.SPACE) {
+      retention.keepWithin(budget);
+    }
     keeper =
         new SnapshotManager(
             snapshotter,
-            new Retention(store, journal, settings.keep(), () -> heldFrom(node), pacer, events),
+            retention,
             settings.schedule(),
             () -> factor(node.sharedRole()),
             events,
             clock);
   }
 
-  private long heldFrom(Node node) {
-    if (settings.policy() == RetentionPolicy.KEEP) {
+  /** Only an explicit policy gives up records for a snapshot that no proof has tested. */
+  private long heldFrom(Node node, SnapshotProof proof) {
+    if (settings.policy() == RetentionPolicy.KEEP
+        || (settings.policy() == RetentionPolicy.SPACE && proof.isWaived())) {
       return Retention.KEEP_ALL;
     }
     return Math.max(node.heldFrom(), journal.lastSequence() - settings.holdRecords());
@@ -231,6 +256,9 @@ public final class NodeSnapshots implements AutoCloseable {
     if (sequence > 0) {
       installed = 0;
       keeper.onInstalled(sequence);
+    }
+    if (settings.policy() == RetentionPolicy.SPACE && budget.isDue(HistoryBudget.Part.JOURNAL)) {
+      keeper.requestCleanup();
     }
     work += keeper.work();
     nextNs = clock.nanoTime() + (work > 0 || keeper.isAwaitingDigest() ? 0 : INTERVAL_NS);

@@ -7,8 +7,13 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The size and age limits of an output log. Each segment covers only a small part of either limit.
+ *
+ * @param isHistory whether the log also shares the free space with the journal (E3).
  */
-public record OutputLimits(long maxBytes, long maxAgeMs) {
+public record OutputLimits(long maxBytes, long maxAgeMs, boolean isHistory) {
+  /** A limit that is never reached, and to which sizes can be added. */
+  public static final long NONE = 1L << 50;
+
   private static final int SEGMENTS_PER_LIMIT = 8;
   private static final long MAX_SEGMENT_RECORDS = 500_000;
   private static final long MAX_SEGMENT_BYTES = 256 << 20;
@@ -22,9 +27,15 @@ public record OutputLimits(long maxBytes, long maxAgeMs) {
   private static final long MAX_BLOCK_BYTES = 8 << 20;
 
   static OutputLimits of(Settings settings) {
+    long ownBytes = settings.getLong(Setting.OUTPUT_LOG_BYTES);
     return new OutputLimits(
-        settings.getLong(Setting.OUTPUT_LOG_BYTES),
-        TimeUnit.HOURS.toMillis(settings.getLong(Setting.OUTPUT_LOG_HOURS)));
+        orNone(ownBytes == 0 ? settings.getLong(Setting.RETENTION_BYTES) : ownBytes),
+        orNone(TimeUnit.HOURS.toMillis(settings.getLong(Setting.OUTPUT_LOG_HOURS))),
+        ownBytes == 0);
+  }
+
+  private static long orNone(long limit) {
+    return limit == 0 ? NONE : limit;
   }
 
   public long segmentBytes() {

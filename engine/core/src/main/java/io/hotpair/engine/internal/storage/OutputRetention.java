@@ -1,7 +1,10 @@
 package io.hotpair.engine.internal.storage;
 
+import io.hotpair.engine.internal.snapshot.HistoryBudget;
+import io.hotpair.engine.internal.snapshot.HistoryBudget.Part;
 import io.hotpair.journal.JournalCursor;
-import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.writer.SegmentUsage;
 import io.hotpair.journal.writer.SegmentedJournal;
 import java.util.List;
@@ -9,14 +12,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps the output log within its size and age limits, by deleting whole segments. Use this class
- * on one background thread.
+ * Keeps the output log within its limits and its share of the free space, by deleting whole
+ * segments. Use this class on one background thread.
  */
 final class OutputRetention {
 
   private static final long CHECK_INTERVAL_MS = 10_000;
 
   private final OutputLimits limits;
+  private final HistoryBudget budget;
   private final LongSupplier otherBytes;
   private long checkedBytes;
   private long checkedAtMs;
@@ -29,13 +33,15 @@ final class OutputRetention {
 
   private long activeSinceMs;
 
-  /** The position whose timestamp was read last, and that timestamp. */
-  private long datedPosition;
+  private Origin lastRead = new Origin(0, 0, 0);
+  private long firstRecent;
 
-  private long datedMs;
+  /** When and by which record the output at a position was made. */
+  private record Origin(long position, long timeMs, long sequence) {}
 
   /** {@code otherBytes} is the size of other files that count towards the size limit. */
-  OutputRetention(OutputLimits limits, LongSupplier otherBytes) {
+  OutputRetention(OutputLimits limits, HistoryBudget budget, LongSupplier otherBytes) {
+    this.budget = budget;
     this.limits = limits;
     this.otherBytes = otherBytes;
   }
@@ -46,6 +52,7 @@ final class OutputRetention {
   boolean isDue(SegmentedJournal log, long nowMs) {
     long intervalMs = Math.min(CHECK_INTERVAL_MS, limits.segmentAgeMs());
     return otherBytes.getAsLong() > 0
+        || (limits.isHistory() && budget.isDue(Part.OUTPUTS))
         || log.appendedBytes() - checkedBytes >= limits.segmentBytes() / 4
         || Math.abs(nowMs - checkedAtMs) >= intervalMs; // the clock may be set back
   }
@@ -64,21 +71,47 @@ final class OutputRetention {
     assert !segments.isEmpty() : "an open log has an active segment";
     int active = segments.size() - 1;
     rollIfOld(log, segments.get(active), nowMs);
+    firstRecent = limits.isHistory() ? findFirstRecent(segments) : 0;
     // Leave room for the preallocated next segment, and for what is appended until the next run.
     long bytes =
         limits.segmentBytes()
             + otherBytes.getAsLong()
             + segments.stream().mapToLong(SegmentUsage::bytes).sum();
-    for (int i = 0; i < active && segments.get(i).lastSequence() < heldFrom; i++) {
+    for (int i = 0; i <= active; i++) {
       SegmentUsage segment = segments.get(i);
+      boolean isNeeded = i == active || segment.lastSequence() >= heldFrom;
       // Right after a roll the active segment is empty, and subscribers still read the one before.
-      boolean isOverSize = bytes > limits.maxBytes() && i < active - 1;
-      if (!isOverSize && nowMs - timeMs(log, segment.lastSequence()) <= limits.maxAgeMs()) {
+      boolean mayMakeRoom = !isNeeded && i < active - 1;
+      boolean isOverSize =
+          limits.isHistory()
+              ? budget.mustDelete(
+                  Part.OUTPUTS, bytes, mayMakeRoom ? offerOf(log, segment) : HistoryBudget.NOTHING)
+              : mayMakeRoom && bytes > limits.maxBytes();
+      if (!isOverSize && (isNeeded || !isExpired(log, segment, nowMs))) {
         break;
       }
       bytes -= segment.bytes();
       log.prune(segment.lastSequence());
     }
+  }
+
+  /**
+   * Returns the first output that no lack of space deletes, as of the last {@link #run}. It is 0 if
+   * the log has a size of its own.
+   */
+  long firstRecent() {
+    return firstRecent;
+  }
+
+  private long findFirstRecent(List<SegmentUsage> segments) {
+    long bytes = 0;
+    for (SegmentUsage segment : segments.reversed()) {
+      bytes += segment.bytes();
+      if (budget.isEnough(bytes)) {
+        return segment.firstSequence();
+      }
+    }
+    return 0;
   }
 
   /**
@@ -97,18 +130,34 @@ final class OutputRetention {
     }
   }
 
-  private long timeMs(SegmentedJournal log, long position) {
-    if (position != datedPosition) {
+  private long offerOf(SegmentedJournal log, SegmentUsage segment) {
+    if (segment.lastSequence() >= firstRecent) {
+      return HistoryBudget.NOTHING;
+    }
+    try {
+      return originOf(log, segment.lastSequence()).sequence();
+    } catch (JournalException | IllegalArgumentException e) {
+      return 0; // an unreadable output must not keep all later ones
+    }
+  }
+
+  private boolean isExpired(SegmentedJournal log, SegmentUsage segment, long nowMs) {
+    return limits.maxAgeMs() != OutputLimits.NONE
+        && nowMs - originOf(log, segment.lastSequence()).timeMs() > limits.maxAgeMs();
+  }
+
+  private Origin originOf(SegmentedJournal log, long position) {
+    if (position != lastRead.position()) {
       try (JournalCursor cursor = log.cursor(position)) {
         if (!cursor.next()) {
-          return Long.MAX_VALUE; // the log was truncated just now
+          return new Origin(position, Long.MAX_VALUE, HistoryBudget.NOTHING); // truncated just now
         }
-        RecordFlyweight record = new RecordFlyweight();
-        record.wrap(cursor.buffer(), cursor.offset(), cursor.length());
-        datedMs = TimeUnit.NANOSECONDS.toMillis(record.timestampNs());
-        datedPosition = position;
+        OutputRecord output = cursor.output(new OutputRecord());
+        lastRead =
+            new Origin(
+                position, TimeUnit.NANOSECONDS.toMillis(output.timestampNs()), output.madeBy());
       }
     }
-    return datedMs;
+    return lastRead;
   }
 }

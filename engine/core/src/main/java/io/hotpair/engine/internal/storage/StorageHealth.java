@@ -85,7 +85,7 @@ final class StorageHealth {
         .raise(
             NoticeCode.SNAPSHOT_UNPROVEN,
             UNPROVEN_NOTICE,
-            "The node lacks the memory to prove that the service restores its snapshots. It prunes its journal anyway, so a faulty snapshot would keep it from starting. Override onInstanceDiscarded, and release in it whatever refers to the instance's state. Or give the JVM 4 times the size of the state, plus the heap in use at launch. Then restart one node at a time.");
+            "The node lacks the memory to prove that the service restores its snapshots. By default it then keeps its whole journal, so its disk will fill. Override onInstanceDiscarded, and release in it whatever refers to the instance's state. Or give the JVM 4 times the size of the state, plus the heap in use at launch. Then restart one node at a time.");
   }
 
   void onSnapshotFailed(String why) {

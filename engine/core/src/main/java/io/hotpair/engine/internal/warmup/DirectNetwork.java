@@ -144,6 +144,15 @@ public final class DirectNetwork {
     }
 
     @Override
+    public void reportForced() {
+      for (int i = 0; i < nodes.size(); i++) {
+        if (i != nodeId) {
+          nodes.get(i).peerInbox().onForced(nodeId, INCARNATION);
+        }
+      }
+    }
+
+    @Override
     public void drainRecords() {
       // Records are delivered synchronously, so none is ever in flight.
     }

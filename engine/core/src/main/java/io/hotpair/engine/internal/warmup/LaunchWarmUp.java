@@ -5,6 +5,7 @@ import io.hotpair.engine.internal.counters.NodeTimes;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.threads.CallbackThreads;
 import io.hotpair.engine.internal.wiring.LoggedNodeEvents;
+import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.journal.segment.SegmentQueues;
 import java.io.IOException;
@@ -25,18 +26,20 @@ public final class LaunchWarmUp implements AutoCloseable {
   private static final long MAX_WAIT_MS = 1_000;
 
   private final Path directory;
+  private final Durability durability;
   private final EventLog log;
   private final Thread thread = new Thread(this::run, "warm-up-launch");
   private volatile boolean isCancelled;
 
-  private LaunchWarmUp(Path directory, EventLog log) {
+  private LaunchWarmUp(Path directory, Durability durability, EventLog log) {
     this.directory = directory;
+    this.durability = durability;
     this.log = log;
   }
 
   /** Starts the warm-up on its own thread. It owns the directory until it is closed. */
-  public static LaunchWarmUp start(Path directory, EventLog log) {
-    LaunchWarmUp warmUp = new LaunchWarmUp(directory, log);
+  public static LaunchWarmUp start(Path directory, Durability durability, EventLog log) {
+    LaunchWarmUp warmUp = new LaunchWarmUp(directory, durability, log);
     warmUp.thread.setDaemon(true);
     warmUp.thread.start();
     return warmUp;
@@ -60,6 +63,7 @@ public final class LaunchWarmUp implements AutoCloseable {
         NodeWarmUp nodes =
             new NodeWarmUp(
                 directory.resolve("nodes"),
+                durability,
                 new HostClocks(0),
                 new LoggedNodeEvents(
                     scratch, sequence -> {}, StageObserver.NONE, NodeTimes.unpublished(), null),

@@ -29,7 +29,11 @@ final class ScratchSettings {
   /** The settings that are taken over. They choose code paths, and name no resource. */
   private static final Set<Setting> COPIED =
       EnumSet.of(
-          Setting.THREADS, Setting.SECOND_ANSWER_US, Setting.ACK_HOLD_US, Setting.DIGEST_INTERVAL);
+          Setting.DURABILITY,
+          Setting.THREADS,
+          Setting.SECOND_ANSWER_US,
+          Setting.ACK_HOLD_US,
+          Setting.DIGEST_INTERVAL);
 
   private static final String LOOPBACK = "127.0.0.1";
   private static final int RING_SIZE = 1024;
@@ -94,7 +98,6 @@ final class ScratchSettings {
         .with(Setting.PATIENCE_START_MS, TIMEOUT)
         .with(Setting.PROGRESS_TIMEOUT_MS, 0)
         .with(Setting.OUTPUT_LOG_BYTES, OUTPUT_LOG_BYTES)
-        .with(Setting.WRITE_BEHIND_KIB, 0)
         .with(Setting.DISK_LOW_BYTES, 0);
   }
 

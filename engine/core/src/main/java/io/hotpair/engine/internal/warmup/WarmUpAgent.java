@@ -6,6 +6,7 @@ import io.hotpair.engine.internal.counters.NodeTimes;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.wiring.LoggedNodeEvents;
+import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ports.HostConditions;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
@@ -37,12 +38,14 @@ public final class WarmUpAgent implements Agent {
   private final SharedRole sharedRole;
   private final HostConditions host;
   private final LongSupplier appended;
+  private final Durability durability;
   private final EventLog log;
   private final WarmUpMode mode;
   private final Supplier<DataPathWarmUp.Result> dataPath;
 
   /** What the warm-up observes of the node that serves. */
-  public record RealNode(SharedRole role, HostConditions host, LongSupplier appended) {}
+  public record RealNode(
+      SharedRole role, HostConditions host, LongSupplier appended, Durability durability) {}
 
   /** The agent owns the directory, and deletes it when the warm-up ends. */
   public WarmUpAgent(
@@ -57,6 +60,7 @@ public final class WarmUpAgent implements Agent {
     sharedRole = node.role();
     host = node.host();
     appended = node.appended();
+    durability = node.durability();
     this.log = log;
     this.mode = mode;
     this.dataPath = dataPath;
@@ -122,7 +126,11 @@ public final class WarmUpAgent implements Agent {
       WarmUpPauses pauses = new WarmUpPauses(appended, SystemNanoClock.INSTANCE);
       try (NodeWarmUp rehearsal =
           new NodeWarmUp(
-              directory.resolve("nodes"), epochClock, events, () -> pace(pacer, pauses))) {
+              directory.resolve("nodes"),
+              durability,
+              epochClock,
+              events,
+              () -> pace(pacer, pauses))) {
         long answered = rehearsal.rehearse();
         long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs);
         log.event("rehearsed", "operations", answered, "tookMs", tookMs);

@@ -14,10 +14,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * Runs the requests of {@code hotpair promote}, {@code accept} and {@code switch} on the watchdog's
- * thread.
- */
+/** Runs an operator's decisions, such as {@code hotpair promote}, on the watchdog's thread. */
 final class Deciders {
   private Deciders() {}
 
@@ -104,6 +101,38 @@ final class Deciders {
               decisions.stream()
                   .map(decision -> OperatorTexts.done(decision, view))
                   .collect(Collectors.joining("\n")));
+    }
+  }
+
+  /** Serves {@code hotpair declare-rollback}. */
+  record Rollbacks(OperatorQueue operators) implements Decider {
+    @Override
+    public Future<Plan> plan(long nodes) {
+      return operators.query((protocol, nowNs) ->
+          new Plan(0, protocol.view().version(), protocol.losses().planRollback(nowNs)));
+    }
+
+    @Override
+    public Future<String> confirm(long nodes, long version) {
+      return operators
+          .ask((protocol, nowNs) -> protocol.losses().declareRollback(version, nowNs))
+          .thenApply(view -> "declared: the next epoch reports the rollback");
+    }
+  }
+
+  /** Serves {@code hotpair accept-loss}. */
+  record Losses(OperatorQueue operators) implements Decider {
+    @Override
+    public Future<Plan> plan(long nodes) {
+      return operators.query((protocol, nowNs) ->
+          new Plan(0, protocol.view().version(), protocol.losses().planConfirmation()));
+    }
+
+    @Override
+    public Future<String> confirm(long nodes, long version) {
+      return operators
+          .ask((protocol, nowNs) -> protocol.losses().confirm(version, nowNs))
+          .thenApply(view -> "accepted: the loss no longer fails 'hotpair status --check'");
     }
   }
 

@@ -19,6 +19,8 @@ final class HeartbeatReader {
         .beat(heartbeat.beat(), heartbeat.timestampNs())
         .adopted(heartbeat.version(), heartbeat.epoch())
         .journal(heartbeat.lastEpoch(), heartbeat.held())
+        .appended(heartbeat.appended())
+        .complete(heartbeat.complete())
         .progress(heartbeat.committed(), heartbeat.applied())
         .follows(heartbeat.registerId(), heartbeat.ownVersion())
         .timeline(timeline.decode(heartbeat, HeartbeatDecoder::timeline))

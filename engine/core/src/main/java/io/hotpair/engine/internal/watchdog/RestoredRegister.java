@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.watchdog;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.kernel.model.Ballot;
 import io.hotpair.engine.kernel.model.ClusterMetadata;
+import io.hotpair.engine.kernel.model.LastLoss;
 import io.hotpair.engine.kernel.model.LastSeen;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.model.ProcessIds;
@@ -11,6 +12,7 @@ import io.hotpair.engine.kernel.model.Sites;
 import io.hotpair.engine.kernel.watchdog.registration.Roster;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
+import io.hotpair.engine.service.HistoryLoss.Cause;
 import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.transport.channel.Topology;
 import java.io.IOException;
@@ -94,6 +96,8 @@ public final class RestoredRegister {
         0,
         new View(first, first, members.get(0).nodeId(), members),
         List.of(),
-        SlotMetadata.ofNew(registerId, ClusterMetadata.NEW.with(first, null)));
+        SlotMetadata.ofNew(
+            registerId,
+            ClusterMetadata.NEW.with(first, null).with(LastLoss.NONE.declared(Cause.RESTORE))));
   }
 }

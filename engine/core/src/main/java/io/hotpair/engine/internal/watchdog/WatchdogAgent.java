@@ -4,10 +4,12 @@ import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.host.ClockNotices;
 import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.host.LossNotice;
 import io.hotpair.engine.internal.host.OtherClusters;
 import io.hotpair.engine.internal.host.OtherVersions;
 import io.hotpair.engine.internal.liveness.LivenessHandler;
 import io.hotpair.engine.internal.liveness.LivenessServer;
+import io.hotpair.engine.kernel.model.LastLoss;
 import io.hotpair.engine.kernel.watchdog.WatchdogProtocol;
 import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
 import io.hotpair.engine.kernel.watchdog.ports.SuccessorPreference;
@@ -74,6 +76,7 @@ final class WatchdogAgent implements Agent, LivenessHandler {
   private LivenessServer lifelines;
   private final HostClocks clocks = new HostClocks(Topology.WATCHDOG_ID);
   private final ClockNotices clockNotices;
+  private final LossNotice lossNotice;
 
   private final OperatorQueue operators = new OperatorQueue();
   private volatile View view;
@@ -107,6 +110,7 @@ final class WatchdogAgent implements Agent, LivenessHandler {
     this.driver = driver;
     this.register = register;
     topology = settings.host().topology();
+    lossNotice = new LossNotice(log.notices());
     clockNotices = new ClockNotices(log.notices(), clocks, topology);
     cluster = new ClusterId(new OtherClusters(log));
     if (register.clusterId() != ClusterId.UNKNOWN) {
@@ -273,6 +277,8 @@ final class WatchdogAgent implements Agent, LivenessHandler {
     counters.network().update(driver, nowNs);
     events.onTime(protocol.wireVersion(), nowNs);
     clockNotices.onDuty(nowNs);
+    // A standby's register is out of date.
+    lossNotice.update(protocol.isStandingBy() ? LastLoss.NONE : register.metadata().loss());
     listenOnce();
     if (!register.isMirrored() && nowNs - viewChangedAtNs >= MIRROR_DELAY_NS) {
       register.mirror();

@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.watchdog;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.operator.DecisionRequests;
+import io.hotpair.engine.internal.operator.DecisionRequests.Decider;
 import io.hotpair.engine.internal.operator.MoveRequests;
 import io.hotpair.engine.internal.operator.SwitchRequests;
 import io.hotpair.engine.internal.operator.WireRequests;
@@ -11,6 +12,7 @@ import java.io.File;
 import java.io.Flushable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import org.agrona.concurrent.Agent;
 
 /**
@@ -25,9 +27,7 @@ final class WatchdogBackground implements Agent {
   private final MoveRequests moves;
   private final SwitchRequests switches;
   private final WireRequests rises;
-  private final DecisionRequests promotions;
-  private final DecisionRequests keptHistories;
-  private final DecisionRequests acceptances;
+  private final Map<DecisionRequests, Decider> decisions;
   private final OperatorQueue operators;
   private final EventLog log;
   private boolean isFailing;
@@ -47,13 +47,17 @@ final class WatchdogBackground implements Agent {
     moves = new MoveRequests(directory);
     switches = new SwitchRequests(directory);
     rises = new WireRequests(directory);
-    promotions = DecisionRequests.ofPromotions(directory);
-    keptHistories = DecisionRequests.ofKeptHistories(directory);
-    acceptances = DecisionRequests.ofAcceptances(directory);
+    decisions =
+        Map.of(
+            DecisionRequests.ofPromotions(directory), new Deciders.Promotions(operators),
+            DecisionRequests.ofKeptHistories(directory), new Deciders.KeptHistories(operators),
+            DecisionRequests.ofAcceptances(directory), new Deciders.Acceptances(operators),
+            DecisionRequests.ofRollbacks(directory), new Deciders.Rollbacks(operators),
+            DecisionRequests.ofLosses(directory), new Deciders.Losses(operators));
     try {
-      promotions.withdraw();
-      keptHistories.withdraw();
-      acceptances.withdraw();
+      for (DecisionRequests requests : decisions.keySet()) {
+        requests.withdraw();
+      }
       moves.withdraw();
       switches.withdraw();
       rises.withdraw();
@@ -69,9 +73,7 @@ final class WatchdogBackground implements Agent {
     moves.serve(operators::move, log);
     switches.serve((step, site) -> Deciders.onSwitch(operators, step, site), log);
     rises.serve(operators::raiseWire, log);
-    promotions.serve(new Deciders.Promotions(operators), log);
-    keptHistories.serve(new Deciders.KeptHistories(operators), log);
-    acceptances.serve(new Deciders.Acceptances(operators), log);
+    decisions.forEach((requests, decider) -> requests.serve(decider, log));
     return 0;
   }
 

@@ -5,18 +5,13 @@ import io.hotpair.engine.internal.operator.LinkRequests;
 import io.hotpair.engine.kernel.node.links.LinkFeeds;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 
-/**
- * The background work of the links into a node: fsyncs for confirmations, and operators' requests.
- */
+/** Serves the operators' requests for the links into a node, on a background thread. */
 final class LinkTasks {
-  private static final long SYNC_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
   private final LinkFeeds links;
   private final LinkRequests requests;
   private final EventLog log;
-  private long nextSyncNs = System.nanoTime();
 
   LinkTasks(LinkFeeds links, Path directory, EventLog log) {
     this.links = links;
@@ -30,11 +25,6 @@ final class LinkTasks {
   }
 
   int doWork() {
-    long nowNs = System.nanoTime();
-    if (nowNs - nextSyncNs >= 0) {
-      nextSyncNs = nowNs + SYNC_INTERVAL_NS;
-      links.syncJournal();
-    }
     requests.serve(links, log);
     return 0;
   }

@@ -13,6 +13,7 @@ import io.hotpair.engine.internal.counters.NodeCounters;
 import io.hotpair.engine.internal.counters.NodeTimes;
 import io.hotpair.engine.internal.duty.ApplyAgent;
 import io.hotpair.engine.internal.duty.FailureLatch;
+import io.hotpair.engine.internal.duty.FsyncAgents;
 import io.hotpair.engine.internal.duty.NodeMonitor;
 import io.hotpair.engine.internal.duty.ReplicaAgent;
 import io.hotpair.engine.internal.duty.ReplicaThreads;
@@ -44,6 +45,7 @@ import io.hotpair.engine.internal.storage.StoredViewFile;
 import io.hotpair.engine.internal.storage.Upkeep;
 import io.hotpair.engine.internal.text.Build;
 import io.hotpair.engine.internal.threads.Activity;
+import io.hotpair.engine.internal.threads.Interrupts;
 import io.hotpair.engine.kernel.model.NodeDetails;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
@@ -64,6 +66,7 @@ import io.hotpair.engine.pipeline.NamedIngress;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.session.SessionName;
+import io.hotpair.journal.JournalException;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.transport.channel.Topology;
 import io.hotpair.transport.driver.MediaDriverLauncher;
@@ -145,7 +148,7 @@ public final class ReplicaWiring {
     driver = openDriver(launch);
     // A dedicated apply thread must not wait for the driver, which the sequencing thread runs.
     Runnable sender = settings.host.threads().isShared() ? driver::send : driver::wake;
-    output = new TransportPeerOutput(settings.nodeId, driver::invoke, driver::invokeInARow, sender);
+    output = new TransportPeerOutput(settings.nodeId, driver::invoke, sender);
     clocks = new HostClocks(settings.nodeId);
     epochClock =
         plan.application().clock() == null
@@ -269,10 +272,13 @@ public final class ReplicaWiring {
             new NodeCounters(driver.aeron(), settings.nodeId, group(), topology.nodeIds(), holds));
     Upkeep upkeep = new Upkeep(settings, files, node, log);
     NodeMonitor monitor = new NodeMonitor(plan, node, files, clocks, counters, upkeep, activity);
-    Agent sequencing = new ReplicaAgent(driver, transport, node, adapters, monitor, failure);
-    // These three run at close, after the threads have stopped and before the earlier resources are
+    FsyncAgents fsyncs = new FsyncAgents(node, driver::wake, plan.profile().isScratch(), failure);
+    Agent sequencing =
+        new ReplicaAgent(driver, transport, node, fsyncs, adapters, monitor, failure);
+    // These run at close, after the threads have stopped and before the earlier resources are
     // closed.
     opened(this::logStop);
+    opened(() -> markComplete(keeper));
     deleted = new DeletedFiles(files, directory, viewFile);
     opened(this::storeLastState);
     opened(deleted::finish);
@@ -282,6 +288,7 @@ public final class ReplicaWiring {
         new StallMonitor(
             settings.stallTimeoutNs, node.sharedRole()::isStopped, counters::stalls, log);
     collectStartupGarbage();
+    threads.startFsyncs(fsyncs);
     threads.startDuties(sequencing, new ApplyAgent(node, failure, log), stalls);
     if (!settings.isObserver) {
       threads.startLivenessConnections(cluster, node.sharedRole());
@@ -363,7 +370,6 @@ public final class ReplicaWiring {
         "hotpair-membership",
         () -> {
           keeper.flush();
-          directory.forceIfDue();
           return 0;
         },
         ReplicaThreads.UPKEEP_IDLE_NS);
@@ -383,7 +389,7 @@ public final class ReplicaWiring {
     stalls.watch(Job.SNAPSHOTS, snapshots.pulse(), () -> snapshots.position(node), () -> "");
     threads.repeatOnActivity("hotpair-snapshots", snapshots::doWork);
     threads.startIsolatedOnActivity(outputs, ReplicaThreads.BACKGROUND_IDLE_NS);
-    threads.startJournalTasks(journal);
+    threads.startPageToucher(journal);
     threads.startIsolatedOnActivity(deleted, ReplicaThreads.UPKEEP_IDLE_NS);
   }
 
@@ -413,6 +419,18 @@ public final class ReplicaWiring {
     if (!failure.hasFailed() && !node.replicated().isInDoubt()) {
       snapshots.takeLast(node);
       files.digests().storeLast(node);
+    }
+  }
+
+  /** Even a failed node has lost nothing, provided that its journal can be fsynced. */
+  private void markComplete(MembershipKeeper keeper) {
+    try {
+      Interrupts.deferredDuring(() -> {
+        keeper.onStopped(journal);
+        return null;
+      });
+    } catch (JournalException e) {
+      // Closing the journal reports a failed disk. Without the mark, a cold start assumes a loss.
     }
   }
 

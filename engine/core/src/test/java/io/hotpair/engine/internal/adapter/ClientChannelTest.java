@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.adapter;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.internal.wire.BacklogMark;
+import io.hotpair.engine.kernel.model.LastLoss;
 import io.hotpair.engine.kernel.model.Site;
 import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.Sites;
@@ -45,7 +46,9 @@ class ClientChannelTest {
     Timeline timeline = new Timeline(3, List.of());
     sites.configure(
         new Sites(List.of(new Site("east", 0b0011), new Site("west", 0b1100))),
-        () -> new StoredView(1, view, List.of(), List.of(), -1, 0, timeline, 0, SiteState.STEADY));
+        () ->
+            new StoredView(
+                1, view, List.of(), List.of(), -1, 0, timeline, LastLoss.NONE, SiteState.STEADY));
     sites.onJournal(new LogRig().with(1, 7, 3, 3).epochs);
 
     result = SendResult.BACK_PRESSURED;

@@ -45,7 +45,8 @@ class OtherVersionsTest implements CatchUpHandler {
     assertEquals(2, notices.current().size());
     String text = notices.current().get(0).text();
     assertTrue(
-        text.contains("uses wire protocol version 3, but this build supports version 10"), text);
+        text.contains("uses wire protocol version 3, but this build supports versions 10 to 11"),
+        text);
   }
 
   @Override

@@ -77,7 +77,7 @@ class IncomingSnapshotTest implements CatchUpFiles.Logs {
             new CatchUpFiles(store, this, SnapshotEvents.NONE),
             PublishingNode.CLUSTER,
             PublishingNode.Publisher.NAME,
-            0,
+            last -> 0,
             Pacer.none(),
             SnapshotEvents.NONE);
     transfers.work();

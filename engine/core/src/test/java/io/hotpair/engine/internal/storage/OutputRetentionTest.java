@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.snapshot.HistoryBudget;
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.node.Silent;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.record.RecordWriter;
@@ -30,13 +34,18 @@ import org.junit.jupiter.api.io.TempDir;
 class OutputRetentionTest {
   private static final long LIMIT = 4 << 20;
   private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
+  private static final Limit LEAST =
+      Capacities.PRODUCTION.with(Capacity.LEAST_HISTORY_BYTES, 1).get(Capacity.LEAST_HISTORY_BYTES);
   private static final long NO_HOLD = Long.MAX_VALUE;
-  private static final OutputLimits ROOMY = new OutputLimits(16 * LIMIT, 24 * HOUR_MS);
+  private static final OutputLimits ROOMY = new OutputLimits(16 * LIMIT, 24 * HOUR_MS, false);
 
   @TempDir private Path directory;
   private final UnsafeBuffer record = new UnsafeBuffer(new byte[128 << 10]);
   private final RecordWriter writer = new RecordWriter();
-  private final Settings settings = Settings.defaults().with(Setting.OUTPUT_LOG_BYTES, LIMIT);
+  private final Settings settings =
+      Settings.defaults().with(Setting.OUTPUT_LOG_BYTES, LIMIT).with(Setting.OUTPUT_LOG_HOURS, 24);
+  private long spareBytes = Long.MAX_VALUE;
+  private final HistoryBudget budget = new HistoryBudget(() -> spareBytes, 0, LEAST, () -> 0);
   private OutputRetention retention;
   private ChronicleJournal log;
   private long copiedBytes;
@@ -44,7 +53,7 @@ class OutputRetentionTest {
 
   @BeforeEach
   void open() {
-    retention = new OutputRetention(OutputLimits.of(settings), () -> copiedBytes);
+    retention = new OutputRetention(OutputLimits.of(settings), budget, () -> copiedBytes);
     log =
         ChronicleJournal.open(
             OutputLimits.of(settings)
@@ -149,7 +158,7 @@ class OutputRetentionTest {
 
   /** Fills three segments and starts a fourth, which together are far below the size limit. */
   private List<SegmentUsage> fillSegments() {
-    retention = new OutputRetention(ROOMY, () -> copiedBytes);
+    retention = new OutputRetention(ROOMY, budget, () -> copiedBytes);
     while (log.usage().size() < 4) {
       append(64 << 10, 1);
     }
@@ -216,5 +225,44 @@ class OutputRetentionTest {
     retention.run(truncated, NO_HOLD, nowMs);
 
     assertEquals(1, log.firstSequence());
+  }
+
+  @Test
+  void shouldDeleteOnlyForSpaceByDefault() {
+    List<SegmentUsage> segments = fillSegments();
+    retention = new OutputRetention(OutputLimits.of(Settings.defaults()), budget, () -> 0);
+    retention.run(log, NO_HOLD, nowMs + 10_000 * HOUR_MS);
+    assertEquals(1, log.firstSequence());
+
+    spareBytes = 0;
+    retention.run(log, segments.get(1).lastSequence(), nowMs);
+    assertEquals(segments.get(1).firstSequence(), log.firstSequence(), "a link needs the rest");
+  }
+
+  @Test
+  void shouldKeepTheMinimumOnAFullDisk() {
+    List<SegmentUsage> segments = fillSegments();
+    long least = bytes() - segments.get(0).bytes();
+    Capacities capacities = Capacities.PRODUCTION.with(Capacity.LEAST_HISTORY_BYTES, least);
+    retention =
+        new OutputRetention(
+            OutputLimits.of(Settings.defaults()),
+            new HistoryBudget(() -> 0, 0, capacities.get(Capacity.LEAST_HISTORY_BYTES), () -> 0),
+            () -> 0);
+
+    retention.run(log, NO_HOLD, nowMs);
+
+    assertEquals(segments.get(1).firstSequence(), log.firstSequence());
+    assertEquals(log.firstSequence(), retention.firstRecent());
+  }
+
+  @Test
+  void shouldIgnoreTheFreeSpaceWithASizeOfItsOwn() {
+    fillSegments();
+    spareBytes = 0;
+
+    retention.run(log, NO_HOLD, nowMs);
+
+    assertEquals(List.of(1L, 0L), List.of(log.firstSequence(), retention.firstRecent()));
   }
 }

@@ -90,6 +90,7 @@ final class StoredNode implements AutoCloseable {
             .with(Setting.DIR, directory)
             .with(Setting.NODE_ID, 0)
             .with(Setting.RING_SIZE, 1024)
+            .with(Setting.DURABILITY, "mapped")
             .with(Setting.DISK_LOW_BYTES, 0);
     settings = new ReplicaSettings(all, Host.of(all));
     log = EventLog.open(root.resolve("events.jsonl"), "test");
@@ -120,7 +121,7 @@ final class StoredNode implements AutoCloseable {
         directory,
         plan.cluster(),
         plan.sessionWindow(),
-        new SnapshotSettings(schedule, 1, 100, 2, RetentionPolicy.DELETE, null, 0, 0),
+        new SnapshotSettings(schedule, 1, 100, 2, RetentionPolicy.DELETE, null, 0, 0, 0),
         plan.outputs(),
         plan.service(),
         hasFactory ? new CheckedServiceFactory(() -> new SummingService(step)) : null,

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.wire.PromiseFrame;
+import io.hotpair.engine.kernel.model.LastLoss;
 import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.model.Timeline;
@@ -67,7 +68,15 @@ class StoredViewFileTest {
     View view = new View(9, 9, 0, List.of(new Member(0, 1)));
     StoredView stored =
         new StoredView(
-            1, view, List.of(), List.of(), -1, 10, new Timeline(9, List.of()), 9, SiteState.STEADY);
+            1,
+            view,
+            List.of(),
+            List.of(),
+            -1,
+            10,
+            new Timeline(9, List.of()),
+            LastLoss.of(9, 0),
+            SiteState.STEADY);
     try (StoredViewFile file = StoredViewFile.open(node)) {
       file.write(stored, null);
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.journal.directory.JournalReader;
 import io.hotpair.journal.segment.SegmentQueues;
 import java.io.IOException;
@@ -22,6 +23,7 @@ class LaunchWarmUpTest {
     try (NodeWarmUp nodes =
         new NodeWarmUp(
             directory.resolve("nodes"),
+            Durability.FORCED,
             new HostClocks(0),
             new QuietEvents(),
             () -> {},
@@ -52,7 +54,7 @@ class LaunchWarmUpTest {
   private String eventsOf(Path stage) throws IOException {
     Path events = directory.resolve("events.jsonl");
     try (EventLog log = EventLog.open(events, "node-0")) {
-      LaunchWarmUp.start(stage, log).close();
+      LaunchWarmUp.start(stage, Durability.FORCED, log).close();
     }
     return Files.readString(events);
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.kernel.node.membership.Durability;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -66,6 +67,6 @@ class NodeWarmUpTest {
   }
 
   private NodeWarmUp rehearsal(Path stage, EpochNanoClock epochClock) {
-    return new NodeWarmUp(stage, epochClock, new QuietEvents(), () -> {});
+    return new NodeWarmUp(stage, Durability.FORCED, epochClock, new QuietEvents(), () -> {});
   }
 }

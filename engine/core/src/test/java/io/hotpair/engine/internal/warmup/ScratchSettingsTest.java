@@ -42,7 +42,7 @@ class ScratchSettingsTest {
       assertFalse(scratch.get(setting).contains("real"), setting.key());
     }
     assertEquals(
-        List.of("unicast", "embedded", "-1", "backoff", "mapped", "dedicated", "1408"),
+        List.of("unicast", "embedded", "-1", "backoff", "forced", "dedicated", "1408"),
         List.of(
             scratch.get(Setting.CHANNEL),
             scratch.get(Setting.DRIVER),

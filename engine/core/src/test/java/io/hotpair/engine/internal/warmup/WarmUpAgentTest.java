@@ -10,6 +10,7 @@ import io.hotpair.engine.config.WarmUpMode;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ports.HostConditions;
 import java.io.IOException;
@@ -78,7 +79,7 @@ class WarmUpAgentTest {
     return new WarmUpAgent(
         at,
         new HostClocks(0),
-        new WarmUpAgent.RealNode(sharedRole, host, () -> 0),
+        new WarmUpAgent.RealNode(sharedRole, host, () -> 0, Durability.FORCED),
         log,
         WarmUpMode.FAILOVER,
         () -> fail("the data path was warmed up"));

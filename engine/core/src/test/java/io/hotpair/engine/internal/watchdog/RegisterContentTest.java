@@ -40,7 +40,7 @@ class RegisterContentTest {
   @ParameterizedTest
   @ValueSource(bytes = {-1, 4})
   void shouldRefuseAnUnknownPhaseOfASiteSwitch(byte phase) throws IOException {
-    int fromEnd = Byte.BYTES + Integer.BYTES + Long.BYTES;
+    int fromEnd = Byte.BYTES + Integer.BYTES + Long.BYTES + Byte.BYTES;
     assertRefused(1, changed -> changed.put(RegisterLayout.end(changed) - fromEnd, phase));
   }
 

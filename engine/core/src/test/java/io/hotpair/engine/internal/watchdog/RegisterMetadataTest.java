@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.ClusterMetadata;
+import io.hotpair.engine.kernel.model.LastLoss;
 import io.hotpair.engine.kernel.model.ProcessRegistration;
 import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.StorageIdentity;
@@ -72,7 +73,7 @@ class RegisterMetadataTest {
         1,
         10,
         new Timeline(9, List.of(7L, 5L)),
-        11,
+        LastLoss.of(11, 0),
         new SiteState(SiteState.Phase.SWITCHING, 1, 30_000_000));
   }
 
@@ -85,7 +86,7 @@ class RegisterMetadataTest {
 
   @Test
   void shouldKeepASwitchInTheRootTimeline() throws IOException {
-    ClusterMetadata metadata = metadata(3, "10.0.0.").in(Timeline.ROOT, 0);
+    ClusterMetadata metadata = metadata(3, "10.0.0.").in(Timeline.ROOT, LastLoss.NONE);
     try (FileRegister register = open(file)) {
       register.keep(metadata);
       try (FileRegister copy = open(image())) {

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.ClusterMetadata;
+import io.hotpair.engine.kernel.model.LastLoss;
 import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
@@ -77,7 +78,15 @@ class RegisterMigrationTest {
       assertEquals(List.of(), register.former());
       assertEquals(
           new ClusterMetadata(
-              NODE_0.incarnation(), null, List.of(), 0, -1, 0, Timeline.ROOT, 0, SiteState.STEADY),
+              NODE_0.incarnation(),
+              null,
+              List.of(),
+              0,
+              -1,
+              0,
+              Timeline.ROOT,
+              LastLoss.NONE,
+              SiteState.STEADY),
           register.metadata());
       assertFalse(register.isMoved());
       clusterId = register.clusterId();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.LastLoss;
 import io.hotpair.engine.kernel.model.ProcessRegistration;
 import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.StorageIdentity;
@@ -41,7 +42,15 @@ class ViewFrameTest {
     StoredView fitted =
         ViewFrame.fit(
             new StoredView(
-                1, view, List.of(former), registrations, -1, 4, Timeline.ROOT, 0, SiteState.STEADY),
+                1,
+                view,
+                List.of(former),
+                registrations,
+                -1,
+                4,
+                Timeline.ROOT,
+                LastLoss.NONE,
+                SiteState.STEADY),
             MAX_BODY_LENGTH);
 
     assertTrue(
@@ -62,7 +71,8 @@ class ViewFrameTest {
             .toList();
     SiteState switching = new SiteState(SiteState.Phase.SWITCHING, 0, 30_000_000);
     StoredView stored =
-        new StoredView(1, view, List.of(), registrations, -1, 6, Timeline.ROOT, 0, switching);
+        new StoredView(
+            1, view, List.of(), registrations, -1, 6, Timeline.ROOT, LastLoss.NONE, switching);
     ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
 
     int length = PromiseFrame.encode(bytes, ViewFrame.fit(stored, MAX_BODY_LENGTH), primary);
@@ -91,13 +101,13 @@ class ViewFrameTest {
             -1,
             4,
             timeline,
-            11,
+            LastLoss.of(11, 0),
             new SiteState(SiteState.Phase.REVERSING, 0, 30_000_000));
     ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
     PromiseFrame.encode(bytes, stored, original);
     StoredView read = PromiseFrame.decode(bytes.byteArray());
     assertEquals(timeline, read.timeline());
-    assertEquals(11, read.lossEpoch());
+    assertEquals(11, read.loss().epoch());
     assertEquals(stored.siteState(), read.siteState());
     assertEquals(SpeaksFrame.OWN.oldest(), read.wireVersion(), "version 4 is not spoken any more");
     assertNotEquals(read.storage(original).label(), read.storage(copy).label());

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.watchdog;
 
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.ClusterMetadata;
+import io.hotpair.engine.kernel.model.LastLoss;
 import io.hotpair.engine.kernel.model.LastSeen;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.model.SiteState;
@@ -68,7 +69,7 @@ public final class WatchdogTargets {
             -1,
             4,
             Timeline.ROOT,
-            0,
+            LastLoss.NONE,
             SiteState.STEADY);
     RegisterSlot slot =
         new RegisterSlot(

@@ -22,6 +22,9 @@ public enum Capacity {
   /** The waiting records that share a timestamp, about a microsecond of work. */
   RECORDS_PER_CLOCK_READ(16),
 
+  /** This many records do not wait for the previous fsync, so that a heavy load keeps all busy. */
+  FSYNC_GROUP_RECORDS(64),
+
   /** Bounds the time of a duty cycle with a very large ring. */
   COMMITS_PER_CYCLE(4096),
 
@@ -159,6 +162,9 @@ public enum Capacity {
    */
   CATCH_UP_HOLD_NS(30_000_000_000L),
 
+  /** The time between two of a link's confirmations that release further outputs. */
+  LINK_CONFIRMATION_NS(1_000_000_000L),
+
   /** The length of a snapshot's chunk. It fills six signed datagrams at the default MTU. */
   SNAPSHOT_CHUNK_BYTES(7_992),
 
@@ -182,6 +188,15 @@ public enum Capacity {
 
   /** The steps in which copied outputs enter the output log, and are freed. */
   INSTALL_STEPS(32),
+
+  /**
+   * What the journal and the output log each keep however full their disk is, and the outputs that
+   * a joining replica copies (E3).
+   */
+  LEAST_HISTORY_BYTES(512 << 20),
+
+  /** Bounds the snapshots that are kept only for replays, so that listing them stays fast. */
+  HISTORY_SNAPSHOTS(256),
 
   /**
    * The bytes of a snapshot between two fsyncs. A larger backlog would delay the journal's fsyncs

@@ -16,7 +16,7 @@ import java.util.List;
  *     or -1
  * @param wireVersion the cluster's wire version, or 0 if unknown
  * @param timeline the timeline of the view
- * @param lossEpoch the last epoch that may have begun without some committed records, or 0 (R3)
+ * @param loss the latest event that may have lost committed records (R3)
  * @param siteState how far a site switch has come (X1)
  */
 public record StoredView(
@@ -27,11 +27,20 @@ public record StoredView(
     int forcedNodeId,
     int wireVersion,
     Timeline timeline,
-    long lossEpoch,
+    LastLoss loss,
     SiteState siteState) {
   /** The value for a directory that has never received a view. */
   public static final StoredView NONE =
-      new StoredView(0, View.NONE, List.of(), List.of(), -1, 0, Timeline.ROOT, 0, SiteState.STEADY);
+      new StoredView(
+          0,
+          View.NONE,
+          List.of(),
+          List.of(),
+          -1,
+          0,
+          Timeline.ROOT,
+          LastLoss.NONE,
+          SiteState.STEADY);
 
   /** Returns a copy with the given view. */
   public StoredView with(View other) {
@@ -43,7 +52,7 @@ public record StoredView(
         forcedNodeId,
         wireVersion,
         timeline,
-        lossEpoch,
+        loss,
         siteState);
   }
 
@@ -56,7 +65,7 @@ public record StoredView(
         forcedNodeId,
         wireVersion,
         timeline,
-        lossEpoch,
+        loss,
         siteState);
   }
 

@@ -37,6 +37,7 @@ public final class PeerHeartbeats {
     public long lastEpoch;
     public long forcedEpoch;
     public long held;
+    public long appended;
     public long committed;
     public long applied;
     public int hotpairRules;
@@ -70,6 +71,7 @@ public final class PeerHeartbeats {
   private void notePosition(Heartbeat peer, long nowNs) {
     if (peer.epoch > 0 && peer.epoch == peer.lastEpoch) {
       inbox.onAck(peer.nodeId, peer.incarnation, peer.epoch, peer.held, peer.committed, nowNs);
+      inbox.onAppended(peer.nodeId, peer.incarnation, peer.epoch, peer.appended);
     } else {
       inbox.onHeard(peer.nodeId, peer.incarnation, nowNs);
     }

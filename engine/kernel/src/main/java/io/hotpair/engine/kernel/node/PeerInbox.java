@@ -55,6 +55,13 @@ public final class PeerInbox {
     }
   }
 
+  /** Handles a peer's append position, which is ahead of its ack during an fsync (D3). */
+  void onAppended(int fromId, long fromIncarnation, long epoch, long sequence) {
+    if (NodeIds.isValid(fromId)) {
+      protocol.onAppended(fromId, fromIncarnation, epoch, sequence);
+    }
+  }
+
   /**
    * Notes that a peer is alive. Call this for a message that carries no append position for the
    * current epoch.

@@ -46,6 +46,9 @@ public interface AnswerOutput {
   /** Called when a version of Hotpair's rules takes effect. */
   default void onRules(int hotpairRules) {}
 
+  /** Called when the {@link LossEpoch} changes, with the last record before that loss. */
+  default void onLossEpoch(long lossEpoch, long lastKept) {}
+
   /** Called when a session was closed. */
   default void onClosed(Session session) {}
 

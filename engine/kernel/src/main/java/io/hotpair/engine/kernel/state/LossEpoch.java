@@ -70,7 +70,7 @@ public final class LossEpoch {
 
   /** Handles an EPOCH_START or RULES record, under rules that report losses. */
   void onRecord(long epoch, long reported) {
-    if (reported != LossField.NONE) {
+    if (reported != 0) {
       applied = reported;
     } else if (applied == 0) {
       // Earlier rules report no loss, so rival histories may each reach these rules.
@@ -84,7 +84,7 @@ public final class LossEpoch {
     checkedUpTo = epoch;
   }
 
-  long applied() {
+  public long applied() {
     return applied;
   }
 

@@ -1,6 +1,8 @@
 package io.hotpair.engine.kernel.state;
 
-import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.kernel.model.LastLoss;
+import io.hotpair.engine.kernel.model.RulesFeature;
+import io.hotpair.engine.service.HistoryLoss.Cause;
 import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.sbe.EpochStartDecoder;
 import java.nio.ByteOrder;
@@ -8,47 +10,71 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * The loss epoch in an EPOCH_START record, which tells the service that history may be lost (H1).
- * Every epoch begins with that record, so no operation can come before the call. If the whole
- * history is lost, or was restored with old rules, the RULES record that follows states the loss
- * epoch instead.
+ * The loss in an EPOCH_START record, which tells the service that history may be lost (H1). Every
+ * epoch begins with that record, so no operation can come before the call. If the whole history is
+ * lost, or was restored with old rules, the RULES record that follows states the loss instead.
+ *
+ * @param epoch the loss epoch, or 0 if the epoch begins with all committed records.
  */
-public final class LossField {
-  /** The value of an epoch that begins with all committed records. */
-  public static final long NONE = 0;
+public record LossField(long epoch, Cause cause) {
+  public static final LossField NONE = new LossField(0, Cause.UNKNOWN);
 
-  private LossField() {}
+  private static final int EPOCH_OFFSET = EpochStartDecoder.BLOCK_LENGTH;
+  private static final int CAUSE_OFFSET = EPOCH_OFFSET + Long.BYTES;
 
-  /** Returns the length of an EPOCH_START payload that states the given loss epoch. */
-  public static int payloadLength(long lossEpoch) {
-    return EpochStartDecoder.BLOCK_LENGTH + (lossEpoch == NONE ? 0 : Long.BYTES);
+  public boolean isPresent() {
+    return epoch != 0;
   }
 
-  /** Adds the loss epoch, if any, to the EPOCH_START payload at {@code offset}. */
-  public static void put(MutableDirectBuffer buffer, int offset, long lossEpoch) {
-    if (lossEpoch != NONE) {
-      buffer.putLong(offset + EpochStartDecoder.BLOCK_LENGTH, lossEpoch, ByteOrder.LITTLE_ENDIAN);
+  /** Returns what a record may state under the given version of Hotpair's rules. */
+  public LossField under(int rules) {
+    return RulesFeature.LOSSES_HAVE_CAUSES.isIn(rules) ? this : new LossField(epoch, Cause.UNKNOWN);
+  }
+
+  /** Returns the length of an EPOCH_START payload that states this loss. */
+  public int payloadLength() {
+    if (!isPresent()) {
+      return EPOCH_OFFSET;
+    }
+    return cause == Cause.UNKNOWN ? CAUSE_OFFSET : CAUSE_OFFSET + 1;
+  }
+
+  /** Adds this loss to the EPOCH_START payload at {@code offset}. */
+  public void put(MutableDirectBuffer buffer, int offset) {
+    if (payloadLength() > EPOCH_OFFSET) {
+      buffer.putLong(offset + EPOCH_OFFSET, epoch, ByteOrder.LITTLE_ENDIAN);
+    }
+    if (payloadLength() > CAUSE_OFFSET) {
+      buffer.putByte(offset + CAUSE_OFFSET, (byte) LastLoss.codeOf(cause));
     }
   }
 
-  /** Returns the loss epoch in an EPOCH_START payload, or {@link #NONE}. */
-  public static long of(DirectBuffer buffer, int offset, int length) {
-    return length == EpochStartDecoder.BLOCK_LENGTH + Long.BYTES
-        ? buffer.getLong(offset + EpochStartDecoder.BLOCK_LENGTH, ByteOrder.LITTLE_ENDIAN)
-        : NONE;
+  /** Returns the client sequence field of a RULES record, which has the cause above the window. */
+  public long withWindow(int window) {
+    return (long) LastLoss.codeOf(cause) << Integer.SIZE | window;
   }
 
-  /** Returns the loss epoch that any record in a journal states, or {@link #NONE}. */
-  public static long ofStored(RecordFields record) {
+  /** Returns the loss in an EPOCH_START payload. */
+  public static LossField of(DirectBuffer buffer, int offset, int length) {
+    if (length != CAUSE_OFFSET && length != CAUSE_OFFSET + 1) {
+      return NONE;
+    }
+    return new LossField(
+        buffer.getLong(offset + EPOCH_OFFSET, ByteOrder.LITTLE_ENDIAN),
+        LastLoss.causeOf(length == CAUSE_OFFSET ? 0 : buffer.getByte(offset + CAUSE_OFFSET)));
+  }
+
+  /** Returns the loss that any record in a journal states. */
+  public static LossField ofStored(RecordFields record) {
     return switch (record.kind()) {
       case EPOCH_START -> of(record.buffer(), record.payloadOffset(), record.payloadLength());
-      case RULES -> record.sessionId();
+      case RULES -> ofRules(record.sessionId(), record.clientSequence());
       default -> NONE;
     };
   }
 
-  /** Returns the loss epoch of a RULES record, which has no session, or {@link #NONE}. */
-  static long ofRules(Operation record) {
-    return record.sessionId();
+  /** Returns the loss in the header of a RULES record, which has no session. */
+  static LossField ofRules(long sessionId, long clientSequence) {
+    return new LossField(sessionId, LastLoss.causeOf((int) (clientSequence >>> Integer.SIZE)));
   }
 }

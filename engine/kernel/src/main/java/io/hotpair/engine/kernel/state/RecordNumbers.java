@@ -37,6 +37,6 @@ public final class RecordNumbers {
 
   /** Returns a RULES record's session window, or {@link WindowField#ABSENT}. */
   static int window(Operation record) {
-    return WindowField.of(record.clientSequence());
+    return WindowField.of(record.clientSequence() & 0xFFFF_FFFFL); // the rest is a LossField's
   }
 }

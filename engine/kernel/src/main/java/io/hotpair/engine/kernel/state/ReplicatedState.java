@@ -32,7 +32,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class ReplicatedState implements ServiceContext {
   /** The highest version of Hotpair's rules that this build can apply. */
-  public static final int RULES = 11;
+  public static final int RULES = 12;
 
   private final ServiceCalls calls;
   private final AnswerOutput output;
@@ -383,12 +383,18 @@ public final class ReplicatedState implements ServiceContext {
     return lossEpoch;
   }
 
-  private void reportLoss(long epoch, long reported, Operation record) {
+  private void reportLoss(long epoch, LossField loss, Operation record) {
+    long lastKept = record.sequence() - 1;
     if (RulesFeature.LOSSES_ARE_REPORTED.isIn(rules)) {
-      lossEpoch.onRecord(epoch, reported);
+      long before = lossEpoch.applied();
+      lossEpoch.onRecord(epoch, loss.epoch());
+      if (lossEpoch.applied() != before) {
+        output.onLossEpoch(lossEpoch.applied(), loss.isPresent() ? lastKept : 0);
+      }
     }
-    if (reported != LossField.NONE) {
-      calls.onHistoryLoss(new HistoryLoss(reported, record.sequence() - 1, record.timestampNs()));
+    if (loss.isPresent()) {
+      calls.onHistoryLoss(
+          new HistoryLoss(loss.epoch(), lastKept, record.timestampNs(), loss.cause()));
       senders.finishClosing(record.timestampNs());
     }
   }
@@ -433,7 +439,7 @@ public final class ReplicatedState implements ServiceContext {
       // Under the former rules, the buffer of a restored node differs from a running node's.
       senders.reportEarlierNames(record.timestampNs(), this::cleanOutputBuffer);
     }
-    reportLoss(epoch, LossField.ofRules(record), record);
+    reportLoss(epoch, LossField.ofRules(record.sessionId(), record.clientSequence()), record);
   }
 
   /**

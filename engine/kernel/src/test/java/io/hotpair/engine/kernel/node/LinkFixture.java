@@ -57,7 +57,7 @@ abstract class LinkFixture {
       target.hear(ingress -> {});
       target.pass(STEP_NS);
       if (isSyncing) {
-        target.node.links().syncJournal();
+        target.fsync();
       }
     }
   }

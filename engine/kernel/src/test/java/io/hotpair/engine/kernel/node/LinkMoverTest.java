@@ -73,6 +73,22 @@ class LinkMoverTest extends LinkFixture {
   }
 
   @Test
+  void shouldRefuseAPlanThatDirectlyFollowsAMove() {
+    loseHistory();
+    LinkResult move =
+        target
+            .node
+            .links()
+            .confirm(ScriptedSource.NAME, plan(LinkFeeds.SUGGESTED).id(), LinkFeeds.SUGGESTED);
+    for (int i = 0; i < 10 && move.outcome() == LinkResult.Outcome.PENDING; i++) {
+      run(1e-9); // one step
+    }
+    done(move);
+
+    assertRefused("the link is not stopped", tryPlan(LinkFeeds.SUGGESTED));
+  }
+
+  @Test
   void shouldNameWhatAChosenPositionSkipsOrRepeats() {
     loseHistory();
 

@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.node;
 
 import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
 import io.hotpair.engine.kernel.node.membership.ReplicaAdmission;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
@@ -36,7 +37,11 @@ public final class LogRig {
   }
 
   public LogRig start(ProtocolSettings settings) {
-    protocol = new ReplicaProtocol(SELF, epochs, settings);
+    return start(settings, Durability.MAPPED);
+  }
+
+  public LogRig start(ProtocolSettings settings, Durability durability) {
+    protocol = new ReplicaProtocol(SELF, epochs, settings, durability);
     protocol.onRegistered(INCARNATION);
     return this;
   }

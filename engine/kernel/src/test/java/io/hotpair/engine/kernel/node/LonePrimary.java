@@ -194,6 +194,11 @@ public final class LonePrimary implements AutoCloseable {
     pass(4 * TURN_NS);
   }
 
+  /** Does the work of the journal's fsync thread. */
+  void fsync() {
+    node.fsyncs().publish(node.fsyncs().fsync());
+  }
+
   private Object onEvent(String event, Object... parts) {
     events.add(event);
     readingNs += event.equals("onReplayed") ? readingAfterReplayNs : 0;

@@ -1,7 +1,10 @@
 package io.hotpair.engine.kernel.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.LastLoss;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.model.Site;
@@ -11,10 +14,12 @@ import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.FollowedRegister;
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.StoredRegister;
+import io.hotpair.engine.kernel.node.ports.FsyncSettings;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.node.ring.TestRings;
-import io.hotpair.engine.kernel.state.LossField;
+import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.record.RecordWriter;
@@ -22,13 +27,13 @@ import io.hotpair.journal.sbe.EpochStartEncoder;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.writer.ChronicleJournal;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a node takes from its copy of the register when it installs a view. */
 class ViewChangeTest implements StoredRegister.Store {
@@ -38,11 +43,20 @@ class ViewChangeTest implements StoredRegister.Store {
   private static final List<Member> BOTH = List.of(SELF, OTHER);
 
   @TempDir private Path directory;
-  private int fsyncs;
+  private boolean isForced = true;
 
   private LonePrimary open(ScriptedService service, long lossEpoch, SiteState state) {
     StoredView stored =
-        new StoredView(1, View.NONE, List.of(), List.of(), -1, 0, Timeline.ROOT, lossEpoch, state);
+        new StoredView(
+            1,
+            View.NONE,
+            List.of(),
+            List.of(),
+            -1,
+            0,
+            Timeline.ROOT,
+            LastLoss.of(lossEpoch, 0),
+            state);
     StoredRegister register = new StoredRegister(new FollowedRegister(1), this, stored, null);
     Sites sites = new Sites(List.of(new Site("east", 0b01), new Site("west", 0b10)));
     NodeSetup setup = new NodeSetup(false, List.of(), register, null, sites);
@@ -77,17 +91,18 @@ class ViewChangeTest implements StoredRegister.Store {
       primary.readingAfterReplayNs = 100 * LonePrimary.TURN_NS;
       primary.lead(epoch, ALONE);
       for (int i = 0; i < 3; i++) {
+        primary.fsync();
         primary.pass(4 * LonePrimary.TURN_NS);
       }
       assertEquals(primary.kinds().size(), primary.node.applied());
-      assertEquals(1, Collections.frequency(primary.kinds(), RecordKind.RULES));
+      assertEquals(ReplicatedState.RULES, primary.node.rulesInForce().hotpair());
       return service.told.stream().filter(line -> line.startsWith("loss")).toList();
     }
   }
 
   @Test
   void shouldReportALossOnceInTheEpochThatReachesIt() {
-    assertEquals(List.of(), run(1, LossField.NONE));
+    assertEquals(List.of(), run(1, 0));
     assertEquals(List.of("loss 3 after 2"), run(3, 3));
     assertEquals(List.of("loss 3 after 2"), run(4, 3), "only the replay has it");
   }
@@ -113,7 +128,7 @@ class ViewChangeTest implements StoredRegister.Store {
   @Test
   void shouldEndOldRulesAtOnceAlthoughNoPeerHasReportedItsOwn() {
     writeOldEpoch(1, 1);
-    try (LonePrimary primary = open(new ScriptedService(), LossField.NONE, SiteState.STEADY)) {
+    try (LonePrimary primary = open(new ScriptedService(), 0, SiteState.STEADY)) {
       primary.lead(2, BOTH);
       primary.open(5);
       primary.pass(LonePrimary.TURN_NS);
@@ -129,7 +144,7 @@ class ViewChangeTest implements StoredRegister.Store {
   void shouldFitTheEpochAndItsRulesIntoARingThatOldRecordsFill() {
     int records = (int) TestRings.of(LonePrimary.RING_SIZE, 512).freeForRecords();
     writeOldEpoch(1, records - 1);
-    try (LonePrimary primary = open(new ScriptedService(), LossField.NONE, SiteState.STEADY)) {
+    try (LonePrimary primary = open(new ScriptedService(), 0, SiteState.STEADY)) {
       primary.lead(2, BOTH);
       for (int i = 0; i < 10; i++) {
         primary.pass(LonePrimary.TURN_NS);
@@ -142,21 +157,54 @@ class ViewChangeTest implements StoredRegister.Store {
     }
   }
 
-  @Test
-  void shouldFsyncTheViewBeforeItServesAlone() {
-    try (LonePrimary primary = open(new ScriptedService(), LossField.NONE, SiteState.STEADY)) {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldCommitAloneOnlyOnceBothTheViewAndTheJournalAreFsynced(boolean isViewFirst) {
+    isForced = false;
+    try (LonePrimary primary = open(new ScriptedService(), 0, SiteState.STEADY)) {
+      ReplicaProtocol protocol = primary.node.protocol();
       primary.lead(1, BOTH);
-      assertEquals(0, fsyncs);
+      assertEquals(1, protocol.settledVersion(), "with a standby, nothing waits for the disk");
 
       primary.adopt(new View(2, 1, 0, ALONE));
-      assertEquals(1, fsyncs);
+      isForced = isViewFirst;
+      if (!isViewFirst) {
+        primary.fsync();
+      }
+      primary.pass(LonePrimary.TURN_NS);
+      assertEquals(List.of(1L, 0L), List.of(protocol.settledVersion(), protocol.committed()));
+
+      isForced = true;
+      primary.fsync();
+      primary.pass(LonePrimary.TURN_NS);
+      assertEquals(
+          List.of(2L, protocol.position().fsynced()),
+          List.of(protocol.settledVersion(), protocol.committed()));
+      assertTrue(protocol.committed() >= 2);
+    }
+  }
+
+  @Test
+  void shouldSeemDeadWhileTheViewsFsyncHangs() {
+    isForced = false;
+    try (LonePrimary primary = open(new ScriptedService(), 0, SiteState.STEADY)) {
+      primary.lead(1, ALONE);
+      primary.fsync();
+      primary.pass(FsyncSettings.DEFAULT.timeoutNs() / 2);
+      assertFalse(primary.node.isDiskHung());
+      primary.pass(FsyncSettings.DEFAULT.timeoutNs());
+      assertTrue(primary.node.isDiskHung());
+
+      isForced = true;
+      primary.pass(LonePrimary.TURN_NS);
+      assertFalse(primary.node.isDiskHung());
     }
   }
 
   @Test
   void shouldWaitLongerForASwitchoverToAnotherSite() {
     SiteState switching = new SiteState(SiteState.Phase.SWITCHING, 0, 50_000_000);
-    try (LonePrimary primary = open(new ScriptedService(), LossField.NONE, switching)) {
+    try (LonePrimary primary = open(new ScriptedService(), 0, switching)) {
       primary.lead(1, BOTH);
       primary.adopt(new View(2, 2, 1, BOTH));
 
@@ -172,11 +220,11 @@ class ViewChangeTest implements StoredRegister.Store {
 
   @Override
   public void force() {
-    fsyncs++;
+    isForced = true;
   }
 
   @Override
   public boolean isForced() {
-    return true;
+    return isForced;
   }
 }

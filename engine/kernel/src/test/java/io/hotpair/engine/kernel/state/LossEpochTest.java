@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.service.HistoryLoss.Cause;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.journal.sbe.RecordKind;
@@ -36,13 +37,13 @@ class LossEpochTest {
 
   @Test
   void shouldBeUnknownFromTheViewOfALossUntilItsReport() {
-    loss.onRecord(3, LossField.NONE);
-    loss.onRecord(4, LossField.NONE);
+    loss.onRecord(3, 0);
+    loss.onRecord(4, 0);
     assertEquals(3, loss.stated());
 
     loss.announce(9);
     assertEquals(0, loss.stated());
-    loss.onRecord(5, LossField.NONE);
+    loss.onRecord(5, 0);
     assertEquals(0, loss.stated());
 
     loss.onRecord(10, 9);
@@ -53,7 +54,7 @@ class LossEpochTest {
   void shouldBeUnknownUntilAReplayHasReachedTheLastEpoch() {
     loss.restore(3);
     loss.awaitStartOf(7);
-    loss.onRecord(5, LossField.NONE);
+    loss.onRecord(5, 0);
     assertEquals(0, loss.stated());
 
     loss.onRecord(7, 7);
@@ -76,8 +77,9 @@ class LossEpochTest {
   void shouldSurviveTheSnapshotOfABuildWithoutOutputs() {
     ReplicatedState state = newState(false);
     state.onRules(new RuleVersions(ReplicatedState.RULES, 1));
-    UnsafeBuffer payload = new UnsafeBuffer(new byte[LossField.payloadLength(9)]);
-    LossField.put(payload, 0, 9);
+    LossField field = new LossField(9, Cause.POWER_FAILURE);
+    UnsafeBuffer payload = new UnsafeBuffer(new byte[field.payloadLength()]);
+    field.put(payload, 0);
     state.apply(
         RecordKind.EPOCH_START,
         10,

@@ -154,13 +154,14 @@ class ReplicatedStateTest {
     ReplicatedState state = new ReplicatedState(service, AnswerOutput.NONE, 8);
     service.calls.clear();
     OperationRing ring = TestRings.of(1024, 512);
-    new SlotPublisher(ring).rules(RULES, state.rules(), new byte[0], 8, 7);
+    new SlotPublisher(ring)
+        .rules(RULES, state.rules(), new byte[0], 8, new LossField(7, HistoryLoss.Cause.RESTORE));
     RingSlot slot = ring.slot(ring.lastPublished());
     BytesOperation record = new BytesOperation().wrap(slot.buffer(), slot.offset(), slot.length());
 
     state.apply(slot.kind(), 7, record.at(2, 100).by(slot.sessionId(), slot.clientSequence()));
 
-    assertEquals(List.of(new HistoryLoss(7, 1, 100)), service.calls);
+    assertEquals(List.of(new HistoryLoss(7, 1, 100, HistoryLoss.Cause.RESTORE)), service.calls);
   }
 
   @ParameterizedTest

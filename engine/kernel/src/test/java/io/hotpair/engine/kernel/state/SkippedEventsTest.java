@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.service.CloseReason;
 import io.hotpair.engine.service.HistoryLoss;
+import io.hotpair.engine.service.HistoryLoss.Cause;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SkippedEvent;
@@ -132,8 +133,9 @@ class SkippedEventsTest {
     apply(state, 4, RecordKind.OPERATION, 1, new UnsafeBuffer(new byte[1]));
     apply(state, 5, RecordKind.SESSION_CLOSE, 1, CloseRecord.encode(CloseReason.CLIENT));
     if (throwing.contains("onHistoryLoss")) {
-      UnsafeBuffer payload = new UnsafeBuffer(new byte[LossField.payloadLength(LOSS_EPOCH)]);
-      LossField.put(payload, 0, LOSS_EPOCH);
+      LossField field = new LossField(LOSS_EPOCH, Cause.POWER_FAILURE);
+      UnsafeBuffer payload = new UnsafeBuffer(new byte[field.payloadLength()]);
+      field.put(payload, 0);
       apply(state, 6, RecordKind.EPOCH_START, 0, payload);
     }
   }
@@ -177,7 +179,9 @@ class SkippedEventsTest {
   @Test
   void shouldSkipTheReportOfALossAndThenItsReplacement() {
     replay(ReplicatedState.RULES, "onHistoryLoss");
-    assertEquals(new HistoryLoss(LOSS_EPOCH, 5, 0).toString(), calls.get(calls.size() - 1));
+    assertEquals(
+        new HistoryLoss(LOSS_EPOCH, 5, 0, Cause.POWER_FAILURE).toString(),
+        calls.get(calls.size() - 1));
 
     replay(ReplicatedState.RULES, "onHistoryLoss", "onHistoryLossSkipped");
     assertEquals(List.of(new Skip(1, 6, 0), new Skip(1, 6, 1)), skips.rows());

@@ -41,7 +41,7 @@ class HistoryActionsTest {
         new View(before.version() + 1, before.epoch() + 1, before.primaryId(), before.members()),
         site.view());
     assertTrue(kept.conflictsWith(promoted));
-    assertEquals(site.view().epoch(), site.register.metadata().lossEpoch());
+    assertEquals(site.view().epoch(), site.register.metadata().loss().epoch());
     assertFalse(site.watchdog.history().isStored(kept));
     site.run(50 * MS);
     assertTrue(site.watchdog.history().isStored(kept));

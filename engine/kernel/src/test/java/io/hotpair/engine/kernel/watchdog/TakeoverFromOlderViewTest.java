@@ -64,7 +64,7 @@ class TakeoverFromOlderViewTest {
             later.forcedNodeId(),
             later.wireVersion(),
             later.timeline(),
-            later.lossEpoch(),
+            later.loss(),
             later.siteState());
     TakeoverQuorum quorum =
         new TakeoverQuorum(

@@ -6,6 +6,7 @@ import io.hotpair.engine.command.SettingsOptions;
 import io.hotpair.engine.command.Subcommand;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.launch.SnapshotSettings;
 import io.hotpair.engine.lab.dev.DevCluster;
 import io.hotpair.engine.lab.dev.DevDirectory;
 import io.hotpair.engine.lab.harness.JavaCommand;
@@ -86,7 +87,7 @@ public final class DevCommand extends Subcommand {
       throw new CommandException(
           "--system does not work here, because this command runs one cluster. Give --service and --jar");
     }
-    Settings settings = service.over(options.settings());
+    Settings settings = SnapshotSettings.withShortHistory(service.over(options.settings()));
     for (Setting setting : CHOSEN) {
       if (settings.isGiven(setting)) {
         throw settings.refuse(

@@ -8,6 +8,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.TopologySettings;
 import io.hotpair.engine.internal.host.WatchdogHosts;
+import io.hotpair.engine.internal.launch.SnapshotSettings;
 import io.hotpair.engine.lab.drill.Drill;
 import io.hotpair.engine.lab.drill.DrillPlan;
 import io.hotpair.engine.lab.drill.Fault;
@@ -424,7 +425,8 @@ public final class DrillCommand extends Subcommand {
       throw new CommandException(
           "--kill watchdog,primary needs a second watchdog. Add --watchdogs 2");
     }
-    return settings.with(Setting.WATCHDOGS, String.join(",", Collections.nCopies(count, HERE)));
+    return SnapshotSettings.withShortHistory(settings)
+        .with(Setting.WATCHDOGS, String.join(",", Collections.nCopies(count, HERE)));
   }
 
   private Settings onHosts(Settings settings) {

@@ -4,9 +4,11 @@ import io.hotpair.engine.command.OptionChecks;
 import io.hotpair.engine.command.ServiceOptions;
 import io.hotpair.engine.command.SettingsOptions;
 import io.hotpair.engine.command.Subcommand;
+import io.hotpair.engine.config.RetentionPolicy;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.flow.FlowSources;
+import io.hotpair.engine.internal.launch.SnapshotSettings;
 import io.hotpair.engine.lab.drill.soak.Soak;
 import io.hotpair.engine.lab.drill.soak.SoakPlan;
 import io.hotpair.engine.process.loading.ServiceKind;
@@ -169,7 +171,14 @@ public final class SoakCommand extends Subcommand {
    */
   private Settings withSchedule(Settings settings, long seconds) {
     long operations = Math.max(1, rate * seconds / SNAPSHOTS_PER_SOAK);
-    Settings all = orElse(settings, Setting.SNAPSHOT_OPERATIONS, operations);
+    Settings all =
+        orElse(
+            SnapshotSettings.withShortHistory(settings), Setting.SNAPSHOT_OPERATIONS, operations);
+    all =
+        all.isGiven(Setting.RETENTION)
+            ? all
+            : all.with(
+                Setting.RETENTION, RetentionPolicy.DELETE); // a leak must not pass for history
     all = orElse(all, Setting.SNAPSHOT_PRIMARY_FACTOR, 2);
     return orElse(
         all,

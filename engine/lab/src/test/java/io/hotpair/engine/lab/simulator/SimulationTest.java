@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.Reached;
 import io.hotpair.engine.lab.simulator.base.Situation;
@@ -196,6 +197,19 @@ class SimulationTest {
       gaps += result.totals().reached().times(Situation.OUTPUT_GAP);
     }
     assertTrue(gaps > 0, "no subscriber needed a lost output");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"FORCED", "FORCED_WHEN_ALONE"})
+  void shouldFormAndKeepAPairOnSlowDisks(Durability durability) {
+    Focus focus =
+        Focus.detectedBy("none", Fault.SNAPSHOT)
+            .durability(durability)
+            .scenario(TestScenarios::rejoinOnSlowDisks);
+    for (long seed = 1; seed <= 5; seed++) {
+      SimRunResult result = Simulator.run(seed, focus, BugInjector.NONE);
+      assertFalse(result.isFailed(), () -> result.seed() + ": " + result.violation());
+    }
   }
 
   @ParameterizedTest

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Base class for commands that can lose data. Shows the watchdog's plan, and asks for confirmation.
+ * Base class for commands about lost data. Shows the watchdog's plan, and asks for confirmation.
  */
 abstract class DecisionCommand extends WatchdogRequestCommand {
   @Parameters(
@@ -36,7 +36,9 @@ abstract class DecisionCommand extends WatchdogRequestCommand {
   abstract DecisionRequests requests(Path directory);
 
   /** Returns the nodes that the operator named, or an empty list to let the watchdog choose. */
-  abstract List<String> nodes();
+  List<String> nodes() {
+    return List.of();
+  }
 
   @Override
   final String ask(int seconds) {

@@ -3,6 +3,7 @@ package io.hotpair.engine.operator.console;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.counters.CounterName;
+import io.hotpair.engine.internal.launch.SnapshotSettings;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.status.LastBackup;
 import io.hotpair.engine.internal.status.NodeStatus;
@@ -93,7 +94,7 @@ record StorageStatus(
         ageS,
         DiskUsage.realBytes(store.directory()),
         archive.isEmpty() ? DiskUsage.UNKNOWN : DiskUsage.realBytes(Path.of(archive)),
-        settings.get(Setting.RETENTION),
+        SnapshotSettings.policyOf(settings).name().toLowerCase(Locale.ROOT),
         settings.getLong(Setting.DISK_LOW_BYTES),
         LastBackup.read(directory).map(last -> BackupAge.of(last, clusterTimeMs)));
   }

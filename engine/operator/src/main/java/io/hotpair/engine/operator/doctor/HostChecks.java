@@ -2,13 +2,9 @@ package io.hotpair.engine.operator.doctor;
 
 import io.aeron.logbuffer.FrameDescriptor;
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.NativeAccess;
 import io.hotpair.engine.internal.host.PortRange;
-import io.hotpair.engine.internal.launch.ReplicaSettings;
 import io.hotpair.engine.internal.status.NetworkFileSystems;
-import io.hotpair.engine.kernel.node.membership.Durability;
-import io.hotpair.engine.kernel.node.membership.PeerTimeouts;
 import io.hotpair.journal.directory.DiskLayout;
 import io.hotpair.journal.disk.Shortage;
 import io.hotpair.journal.writer.ChronicleJournal;
@@ -309,23 +305,11 @@ record HostChecks(Setup setup, Kernel kernel) {
       return Finding.fail("fsync", "Writing failed: " + e + remedy + ".");
     }
     Arrays.sort(times);
-    return fsync(setup.settings(), setup.hosts().hasNode(setup.address()), times[FSYNCS / 2]);
+    return fsync(times[FSYNCS / 2]);
   }
 
-  static Finding fsync(Settings settings, boolean isNode, long medianNs) {
+  static Finding fsync(long medianNs) {
     String text = "The median is " + Finding.millis(medianNs) + ".";
-    long floorNs = PeerTimeouts.FSYNCS_IN_FLOOR * medianNs;
-    if (isNode
-        && settings.getEnum(Setting.DURABILITY, Durability.class) != Durability.MAPPED
-        && floorNs > settings.getDuration(Setting.PATIENCE_FLOOR_US).toNanos()) {
-      text +=
-          " A node sends no heartbeats during an fsync. Set hotpair.patience.floor.us to at least "
-              + TimeUnit.NANOSECONDS.toMicros(floorNs)
-              + " on every node and watchdog, or use a faster disk.";
-      return medianNs >= ReplicaSettings.timeoutsOf(settings).silenceNs()
-          ? Finding.fail("fsync", text + " Until then, the nodes cannot form a pair.")
-          : Finding.warn("fsync", text);
-    }
     return medianNs < SLOW_FSYNC_NS
         ? Finding.ok("fsync", text)
         : Finding.warn(

@@ -28,7 +28,7 @@ record Timing(Setup setup, InetAddress peer, Probe.Sample sample) {
             ? ""
             : " That host is in the other site, so commits wait for it only during a switch.";
     long timeoutNs = setup.settings().getDuration(Setting.PATIENCE_FLOOR_US).toNanos();
-    long admissionNs = ReplicaSettings.timeoutsOf(setup.settings()).answerNs();
+    long admissionNs = ReplicaSettings.timeoutsOf(setup.settings()).silenceNs();
     if (isLocal && sample.roundTripNs() >= admissionNs && ends.stream().allMatch(hosts::hasNode)) {
       return Finding.fail(
           check,

@@ -144,7 +144,7 @@ final class RecordText {
   static boolean hasForm(RecordFlyweight record) {
     int length = record.payloadLength();
     return switch (record.kind()) {
-      case EPOCH_START -> length == LossField.payloadLength(LossField.ofStored(record));
+      case EPOCH_START -> length == LossField.ofStored(record).payloadLength();
       case ADMIT, CANCEL_ADMIT -> length == AdmitDecoder.BLOCK_LENGTH;
       case RULES -> length >= RulesDecoder.BLOCK_LENGTH;
       case SESSION_OPEN -> {
@@ -164,10 +164,10 @@ final class RecordText {
     };
   }
 
-  private static void putLossEpoch(RecordFlyweight record, Json json) {
-    long lossEpoch = LossField.ofStored(record);
-    if (lossEpoch != LossField.NONE) {
-      json.put("lossEpoch", lossEpoch);
+  private static void putLoss(RecordFlyweight record, Json json) {
+    LossField loss = LossField.ofStored(record);
+    if (loss.isPresent()) {
+      json.put("lossEpoch", loss.epoch()).put("lossCause", loss.cause().name());
     }
   }
 
@@ -192,7 +192,7 @@ final class RecordText {
         if (start.isForced() == 1) {
           json.put("forced", true);
         }
-        putLossEpoch(record, json);
+        putLoss(record, json);
       }
       case ADMIT, CANCEL_ADMIT -> {
         AdmitDecoder admit = new AdmitDecoder();
@@ -227,7 +227,7 @@ final class RecordText {
       case RULES -> {
         RuleVersions next = RulesRecord.next(buffer, at);
         json.put("hotpairRules", next.hotpair()).put("serviceRules", next.service());
-        putLossEpoch(record, json);
+        putLoss(record, json);
       }
       case OUTPUT -> {
         if (SessionIds.isInProcess(record.sessionId())) {

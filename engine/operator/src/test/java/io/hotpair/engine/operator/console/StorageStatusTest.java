@@ -86,7 +86,7 @@ class StorageStatusTest {
     long bytes = status().journalBytes();
     assertTrue(bytes >= 1 << 20 && bytes < 2 << 20, Long.toString(bytes));
     String text = status().text(node(Map.of(CounterName.FIRST_SEQUENCE, 4_321L))).get(0);
-    assertTrue(text.contains("journal from record 4,321, 1.0 MiB; retention: delete"));
+    assertTrue(text.contains("journal from record 4,321, 1.0 MiB; retention: space"));
   }
 
   @Test

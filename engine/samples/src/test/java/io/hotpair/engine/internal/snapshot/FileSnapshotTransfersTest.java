@@ -73,7 +73,7 @@ class FileSnapshotTransfersTest {
     // The service has no outputs, so no log is opened.
     CatchUpFiles files = new CatchUpFiles(of, null, events);
     FileSnapshotTransfers transfers =
-        new FileSnapshotTransfers(of, files, "test", service, 1000, Pacer.none(), events);
+        new FileSnapshotTransfers(of, files, "test", service, last -> 1000, Pacer.none(), events);
     transfers.work();
     return transfers;
   }
@@ -106,7 +106,13 @@ class FileSnapshotTransfersTest {
     CatchUpFiles files = new CatchUpFiles(store, null, SnapshotEvents.NONE);
     try (var transfers =
         new FileSnapshotTransfers(
-            store, files, "test", service(), shortcutRecords, Pacer.none(), SnapshotEvents.NONE)) {
+            store,
+            files,
+            "test",
+            service(),
+            last -> shortcutRecords,
+            Pacer.none(),
+            SnapshotEvents.NONE)) {
       assertEquals(sent, transfers.shortcut(0));
     }
   }

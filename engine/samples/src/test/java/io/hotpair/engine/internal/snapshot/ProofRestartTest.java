@@ -189,7 +189,7 @@ class ProofRestartTest extends ProofHarness {
     appendAndWork();
     CatchUpFiles files = new CatchUpFiles(node.store, null, this);
     try (var transfers =
-        new FileSnapshotTransfers(node.store, files, "test", "", 1, Pacer.none(), this)) {
+        new FileSnapshotTransfers(node.store, files, "test", "", last -> 1, Pacer.none(), this)) {
       assertEquals(committed(), transfers.shortcut(0));
       appendAndWork();
       assertEquals(0, transfers.shortcut(0));

@@ -211,18 +211,10 @@ class DoctorCommandTest {
   }
 
   @Test
-  void shouldFailAnFsyncThatIsTooSlowForTheTimeoutsOnlyIfAnswersWaitForIt() {
-    long fsyncNs = 150_000_000;
-    assertFalse(HostChecks.fsync(Settings.defaults(), true, fsyncNs).isFailure());
-
-    Settings forced = Settings.defaults().with("hotpair.durability", "forced");
-    assertFalse(HostChecks.fsync(forced, false, fsyncNs).isFailure());
-    Finding finding = HostChecks.fsync(forced, true, fsyncNs);
-    assertTrue(finding.isFailure());
-    assertContains(finding.text(), "hotpair.patience.floor.us to at least 600000");
-    assertFalse(
-        HostChecks.fsync(forced.with(Setting.PATIENCE_FLOOR_US, 600_000), true, fsyncNs)
-            .isFailure());
+  void shouldOnlyWarnOfASlowFsync() {
+    Finding finding = HostChecks.fsync(150_000_000);
+    assertFalse(finding.isFailure());
+    assertContains(finding.text(), "Use a faster disk");
   }
 
   private HostChecks hostChecks() {

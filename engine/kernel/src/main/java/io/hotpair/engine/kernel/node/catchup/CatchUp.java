@@ -35,6 +35,7 @@ public final class CatchUp {
   private final CatchUpServer records;
   private final SnapshotServer snapshots;
   private final SnapshotReceiver receiver;
+  private final SnapshotTransfers transfers;
 
   /** Null if the node has no output log. */
   private CatchUpServer outputs;
@@ -67,8 +68,16 @@ public final class CatchUp {
     clock = budget.clock();
     records =
         new CatchUpServer(
-            journal, protocol, output, isTurnOver, error -> true, onUnreadable, capacities);
+            journal,
+            protocol,
+            protocol::sendable,
+            output,
+            isTurnOver,
+            error -> true,
+            onUnreadable,
+            capacities);
     snapshots = new SnapshotServer(records, holds, protocol, transfers, output, capacities);
+    this.transfers = transfers;
     receiver = new SnapshotReceiver(transfers, protocol, output, capacities);
   }
 
@@ -87,6 +96,7 @@ public final class CatchUp {
         new CatchUpServer(
             ofLog,
             protocol,
+            () -> Long.MAX_VALUE, // outputs are committed
             output,
             isTurnOver,
             JournalException::isCorruption,
@@ -175,7 +185,7 @@ public final class CatchUp {
         || request.toPosition() > outputsEnd.getAsLong()) {
       return; // a new primary may still be restoring its own outputs
     }
-    long first = outputs.firstFor(request.from());
+    long first = Math.max(outputs.firstFor(request.from()), transfers.firstOutputToSend());
     if (first > request.fromPosition()) {
       int nodeId = protocol.self().nodeId();
       output.send(new PeerMessage.OutputsReply(nodeId, request.from(), request.epoch(), first));

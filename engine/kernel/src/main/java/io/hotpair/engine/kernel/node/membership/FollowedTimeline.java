@@ -83,7 +83,7 @@ public final class FollowedTimeline {
    * They are provably uncommitted if every later epoch began with all committed records.
    */
   public boolean mayBeAcknowledged(long lastShared) {
-    long lossEpoch = storedView().lossEpoch();
+    long lossEpoch = storedView().loss().epoch();
     // Until the common prefix is found, the epoch of lastShared may be an abandoned one too.
     return lossEpoch > 0 && (epochs.epochOf(lastShared) < lossEpoch || !protocol.isPrefix());
   }

@@ -64,8 +64,8 @@ public final class Probation {
     return isRelapse && relapses > 1;
   }
 
-  /** Notes that the process has left the view with its site, which is no relapse (X1). */
-  public void onInactive() {
+  /** Notes that a removal now is no relapse: the site is inactive (X1), or the disk hangs (D3). */
+  public void excuse() {
     wasMember = false;
   }
 

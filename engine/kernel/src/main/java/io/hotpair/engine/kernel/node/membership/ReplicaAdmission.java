@@ -16,7 +16,8 @@ import java.util.Arrays;
  *   <li>Ask the watchdog to add the replica, and repeat the request until a newer view arrives.
  * </ol>
  *
- * <p>The primary may cancel the Admit record only before its first request to the watchdog.
+ * <p>The primary may cancel the Admit record only before its first request to the watchdog. Time in
+ * an fsync never counts against the replica, which falls silent if its disk hangs (D3).
  */
 public final class ReplicaAdmission {
   private static final int NO_NODE = -1;
@@ -88,7 +89,7 @@ public final class ReplicaAdmission {
   private long newcomerIncarnation;
   private boolean isAnyClose;
   private long deadlineNs;
-  private long lastNewcomerHeld;
+  private long lastAppended;
 
   /**
    * A recent sample of the primary's append position, against which a replica's lag is measured. A
@@ -160,7 +161,7 @@ public final class ReplicaAdmission {
     }
   }
 
-  /** Returns the action to take now. */
+  /** Returns the action to take now. {@code held} is the last record that the primary may send. */
   Step next(View view, long held, long watchdogSilentNs, long nowNs) {
     return switch (state) {
       case IDLE -> {
@@ -183,7 +184,7 @@ public final class ReplicaAdmission {
   /** Notes that the Admit record was published to the ring. */
   public void onAdmitted(long nowNs) {
     assert state == State.IDLE && isExpecting() : "one replica is admitted at a time";
-    deadlineNs = nowNs + timeouts.answerNs();
+    deadlineNs = nowNs + timeouts.silenceNs();
     if (members[newcomerId] == newcomerIncarnation) {
       returned[newcomerId] = newcomerIncarnation;
       returnedNs[newcomerId] = nowNs;
@@ -223,11 +224,11 @@ public final class ReplicaAdmission {
       close[id] = isCaughtUp ? peers.incarnation(id) : 0;
       beginTrial(id, held, nowNs);
     }
-    long acked = holds.held(id, members[id], view.epoch());
+    long acked = holds.appended(id, members[id], view.epoch());
     if (acked > 0 && held - acked > StandbyAlignment.FAR * lag) {
       members[id] = 0; // a replica this far behind has long closed its client channels
     }
-    boolean hasEchoed = peers.hasEchoed(id, timeouts.answerNs(), nowNs);
+    boolean hasEchoed = peers.hasEchoed(id, timeouts.silenceNs(), nowNs);
     long probationNs = peers.probationNs(id);
     if (!hasEchoed && probationNs > 0) {
       beginTrial(id, held, nowNs);
@@ -261,7 +262,7 @@ public final class ReplicaAdmission {
     if (!isCandidate) {
       return false;
     }
-    long candidateHeld = holds.held(candidate, incarnation, view.epoch());
+    long candidateHeld = holds.appended(candidate, incarnation, view.epoch());
     // A replica that was just removed from the view looks caught up and alive, even if it is dead.
     // Admitting it would block commits until the Admit is cancelled. So it must have reported the
     // current view.
@@ -279,19 +280,22 @@ public final class ReplicaAdmission {
     long sequence = admission.sequenceOf(newcomerId, newcomerIncarnation, view);
     boolean isSequenced = sequence > 0;
     long newcomerHeld = holds.held(newcomerId, newcomerIncarnation, view.epoch());
+    long appended = holds.appended(newcomerId, newcomerIncarnation, view.epoch());
     boolean isRestarted = peers.incarnation(newcomerId) != newcomerIncarnation;
 
-    if (isSequenced && !isRestarted && newcomerHeld >= sequence) {
-      if (register == null || register.note(newcomer())) {
-        state = State.ASKING;
-        return ask(nowNs);
-      }
-      // The request is waiting for fsync, or for a new watchdog's first view. Commits wait for the
-      // replica meanwhile, and the watchdog checks the progress of members only (L1).
-      if (newcomerHeld >= held || newcomerHeld != lastNewcomerHeld) {
-        lastNewcomerHeld = newcomerHeld;
-        deadlineNs = nowNs + timeouts.answerNs();
-      }
+    if (isSequenced
+        && !isRestarted
+        && newcomerHeld >= sequence
+        && (register == null || register.note(newcomer()))) {
+      state = State.ASKING;
+      return ask(nowNs);
+    }
+    // The request may be waiting for an fsync, or for a new watchdog's first view. Commits wait for
+    // the replica meanwhile, and the watchdog checks the progress of members only (L1).
+    boolean isKeepingUp = appended >= sequence && (appended >= held || appended != lastAppended);
+    if (isSequenced && (held < sequence || isKeepingUp)) {
+      lastAppended = appended;
+      deadlineNs = nowNs + timeouts.silenceNs();
     }
     boolean isLost =
         isRestarted

@@ -214,9 +214,9 @@ public final class StoredRegister {
     }
   }
 
-  /** Fsyncs the view. Call this before the node answers as the only member of that view. */
-  public void force() {
-    store.force();
+  /** Returns whether the latest write is fsynced. Any thread may call this. */
+  public boolean isForced() {
+    return store.isForced();
   }
 
   /** Returns the latest view that was received. Any thread may call this. */

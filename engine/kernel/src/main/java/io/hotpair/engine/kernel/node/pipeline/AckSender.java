@@ -4,7 +4,6 @@ import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
-import io.hotpair.journal.Journal;
 import java.util.function.LongSupplier;
 
 /**
@@ -20,7 +19,6 @@ import java.util.function.LongSupplier;
  * process, which gets its answer from the primary.
  */
 final class AckSender {
-  private final Journal journal;
   private final ReplicaProtocol protocol;
   private final PeerOutput output;
   private final StageObserver observer;
@@ -32,14 +30,12 @@ final class AckSender {
   private boolean isWaiting;
 
   AckSender(
-      Journal journal,
       ReplicaProtocol protocol,
       PeerOutput output,
       StageObserver observer,
       LongSupplier awaited,
       long holdNs) {
     this.awaited = awaited;
-    this.journal = journal;
     this.protocol = protocol;
     this.output = output;
     this.observer = observer;
@@ -47,11 +43,11 @@ final class AckSender {
   }
 
   /**
-   * Sends an ack if one is due. Call this only while the journal contains the EpochStart record of
-   * the current epoch, because the append position is not valid before that (P6).
+   * Sends an ack if one is due. Call this only while the node holds the EpochStart record of the
+   * current epoch, because its position is not valid before that (P6).
    */
   void onDuty(long nowNs) {
-    long held = journal.lastSequence();
+    long held = protocol.position().held();
     long epoch = protocol.view().epoch();
     boolean isWanted =
         (protocol.isFollowing() && !protocol.isInactive())
@@ -64,22 +60,11 @@ final class AckSender {
       isWaiting = true;
       waitingSinceNs = nowNs;
     }
-    assert journal.epochs().lastEpoch() == epoch : "only an aligned journal is acknowledged";
+    assert protocol.holdsEpochStart() : "only an aligned journal is acknowledged";
     assert epoch != ackedEpoch || held > ackedSequence : "acks only rise within an epoch";
     boolean isDelayed = mayDelay(epoch) && nowNs - waitingSinceNs < holdNs;
-    if (!isDelayed) {
-      sendNow();
-    }
-  }
-
-  /**
-   * Sends the append position, which must be valid. After back pressure, {@link #onDuty} retries.
-   */
-  void sendNow() {
-    long held = journal.lastSequence();
-    long epoch = protocol.view().epoch();
-    assert protocol.committed() <= held : "a node commits only what it has appended";
-    if (output.ack(epoch, held, protocol.committed())) {
+    assert protocol.committed() <= held : "a node commits only what it holds";
+    if (!isDelayed && output.ack(epoch, held, protocol.committed())) {
       observer.on(StageObserver.Stage.ACKED, 0, 0, held);
       ackedSequence = held;
       ackedEpoch = epoch;
@@ -89,7 +74,7 @@ final class AckSender {
 
   /** A heartbeat counts as an ack, so it replaces one that may be delayed. */
   void onHeartbeat() {
-    long held = journal.lastSequence();
+    long held = protocol.position().held();
     if (isWaiting && mayDelay(protocol.view().epoch())) {
       observer.on(StageObserver.Stage.ACKED, 0, 0, held);
       ackedSequence = held;
@@ -99,10 +84,12 @@ final class AckSender {
 
   /**
    * Returns whether the ack may be delayed: the view has two members, the primary already has an
-   * ack for this epoch, and no in-process client is waiting.
+   * ack for this epoch, and neither an in-process client nor the next {@link GroupCommit} is
+   * waiting.
    */
   private boolean mayDelay(long epoch) {
     return epoch == ackedEpoch
+        && !protocol.forced().isAwaitingPrimary()
         && awaited.getAsLong() <= ackedSequence
         && protocol.role() == NodeRole.HOT
         && protocol.view().members().size() == 2;

@@ -44,7 +44,7 @@ final class CommitStage {
     long first = position;
     while (position < journaled) {
       RingSlot slot = ring.slot(position + 1);
-      if (slot.state() == SlotState.JOURNALED && slot.lastSequence() > committed) {
+      if (slot.isJournaledBeyond(committed)) {
         position = Math.max(position, slot.firstPosition() + committed - slot.sequence());
         break;
       }
@@ -109,7 +109,7 @@ final class CommitStage {
     long firstMoved = lastKept + 1;
     for (long at = ring.journaled().get(); at > position; at = ring.slot(at).firstPosition() - 1) {
       RingSlot slot = ring.slot(at);
-      if (slot.state() != SlotState.JOURNALED || slot.lastSequence() <= committed) {
+      if (!slot.isJournaledBeyond(committed)) {
         continue;
       }
       long first = Math.max(slot.sequence(), committed + 1);

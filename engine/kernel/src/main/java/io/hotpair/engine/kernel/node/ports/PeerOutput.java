@@ -36,9 +36,6 @@ public interface PeerOutput extends CatchUpOutput, RelayOutput {
   /** Transmits buffered messages immediately. */
   default void flush() {}
 
-  /** Like {@link #flush}, but also transmits a backlog, because the thread is about to block. */
-  default void flushAll() {}
-
   /** Reports to all nodes that this process has forced durability (D1). */
   default void reportForced() {}
 

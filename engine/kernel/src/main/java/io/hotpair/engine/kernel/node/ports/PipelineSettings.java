@@ -14,7 +14,7 @@ import org.agrona.BitUtil;
  * @param configuration the cluster configuration, which must be the same on all nodes. Its session
  *     window must be a power of two.
  * @param sessionTimeoutNs the time after which a silent client loses its session.
- * @param durability when the journal is fsynced.
+ * @param durability when an answer waits for an fsync.
  */
 public record PipelineSettings(
     int ringSize,
@@ -23,6 +23,7 @@ public record PipelineSettings(
     int maxSessions,
     long sessionTimeoutNs,
     Durability durability,
+    FsyncSettings fsyncs,
     Waits waits,
     Capacities capacities) {
   /** Defaults for tests and small deployments. */
@@ -82,7 +83,7 @@ public record PipelineSettings(
     }
   }
 
-  /** Creates settings with the capacities of production. */
+  /** Creates settings with the default fsyncs, and the capacities of production. */
   public PipelineSettings(
       int ringSize,
       int pendingCapacity,
@@ -98,6 +99,7 @@ public record PipelineSettings(
         maxSessions,
         sessionTimeoutNs,
         durability,
+        FsyncSettings.DEFAULT,
         waits,
         Capacities.PRODUCTION);
   }
@@ -118,6 +120,7 @@ public record PipelineSettings(
         maxSessions,
         sessionTimeoutNs,
         durability,
+        fsyncs,
         other,
         capacities);
   }

@@ -119,6 +119,13 @@ public interface SnapshotTransfers {
   }
 
   /**
+   * Returns the first output that a joining replica must wait for, however long the log is (E3).
+   */
+  default long firstOutputToSend() {
+    return 0;
+  }
+
+  /**
    * Makes the received snapshot and its outputs durable as this node's own. This waits for the
    * disk. The journal must be reset next, and that step decides whether they count after a crash.
    */

@@ -145,6 +145,11 @@ public final class RingSlot implements Operation, RecordFields {
     return sequence + count - 1;
   }
 
+  /** Returns whether this slot is journaled, and has a record that follows the given one. */
+  public boolean isJournaledBeyond(long sequence) {
+    return state() == SlotState.JOURNALED && lastSequence() > sequence;
+  }
+
   public void possibleRepeat(boolean isRepeat) {
     isPossibleRepeat = isRepeat;
   }

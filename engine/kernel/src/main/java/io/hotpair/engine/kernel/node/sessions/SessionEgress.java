@@ -11,7 +11,6 @@ import io.hotpair.engine.kernel.state.SendQueue;
 import io.hotpair.engine.kernel.state.Session;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
-import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -52,8 +51,7 @@ final class SessionEgress extends SendQueue.Sender {
   private final AnswerChannel channel;
   private final StreamReport report;
 
-  /** Shared by all sessions. Read it through {@link #configuration()}. */
-  private final MutableDirectBuffer configuration;
+  private final OpenedPayload opened;
 
   private final SendQueue queue;
 
@@ -66,6 +64,9 @@ final class SessionEgress extends SendQueue.Sender {
 
   /** Whether SESSION_OPENED must precede the next answer. Each probe asks for it again. */
   private boolean isOpenedDue;
+
+  /** The loss that the last SESSION_OPENED has stated. */
+  private long statedLoss;
 
   /** The latest unsent reply about the session's name, or null if there is none. */
   private DirectBuffer nameReplyDue;
@@ -99,7 +100,7 @@ final class SessionEgress extends SendQueue.Sender {
       String responseChannel,
       AnswerChannel channel,
       StreamReport report,
-      MutableDirectBuffer configuration,
+      OpenedPayload opened,
       SendQueue queue,
       RefusedMessages.Budget budget) {
     assert session.isRemote() : "only a remote client has a channel";
@@ -109,7 +110,7 @@ final class SessionEgress extends SendQueue.Sender {
     this.responseChannel = responseChannel;
     this.channel = channel;
     this.report = report;
-    this.configuration = configuration;
+    this.opened = opened;
   }
 
   /** Makes every transition. */
@@ -132,10 +133,14 @@ final class SessionEgress extends SendQueue.Sender {
     return isSame ? channel : null;
   }
 
-  /** Returns the cluster configuration with this session's own window. */
-  private DirectBuffer configuration() {
-    configuration.putInt(0, session.window());
-    return configuration;
+  private Result sendOpenedNow() {
+    DirectBuffer payload = opened.withWindow(session.window());
+    Result result =
+        channel.send(Status.SESSION_OPENED, session.id(), 0, 0, payload, 0, payload.capacity());
+    if (result == Result.SENT) {
+      statedLoss = opened.survivedLoss();
+    }
+    return result;
   }
 
   private boolean hasBacklog() {
@@ -320,7 +325,8 @@ final class SessionEgress extends SendQueue.Sender {
 
   void sendBacklogReport() {
     if (!isClosedByService()) {
-      sendOrKeep(Status.BACKLOG, 0, 0, configuration(), configuration.capacity());
+      DirectBuffer payload = opened.withWindow(session.window());
+      sendOrKeep(Status.BACKLOG, 0, 0, payload, payload.capacity());
     }
   }
 
@@ -328,7 +334,7 @@ final class SessionEgress extends SendQueue.Sender {
   void end() {
     forgetUnsent();
     become(State.DRAINING);
-    sendOrKeep(Status.SESSION_CLOSED, session.lastClientSequence(), 0, configuration, 0);
+    sendOrKeep(Status.SESSION_CLOSED, session.lastClientSequence(), 0, NO_LONGER_KEPT, 0);
     closeIfDrained();
   }
 
@@ -378,8 +384,7 @@ final class SessionEgress extends SendQueue.Sender {
   private int sendBacklog() {
     int count = 0;
     if (isOpenedDue) {
-      if (needsRetry(
-          send(Status.SESSION_OPENED, 0, 0, configuration(), configuration.capacity()))) {
+      if (needsRetry(sendOpenedNow())) {
         return count;
       }
       isOpenedDue = false;
@@ -424,6 +429,13 @@ final class SessionEgress extends SendQueue.Sender {
       Status status, long clientSequence, long sequence, DirectBuffer buffer, int length) {
     assert state != State.ENDED : "nothing is sent on a closed channel";
     assert status != Status.OK || !isOpenedDue : "SESSION_OPENED precedes the answers";
+    if (statedLoss != opened.survivedLoss()) {
+      // The client must not take a record of the new history for one of the old (H2).
+      Result result = sendOpenedNow();
+      if (result != Result.SENT) {
+        return result;
+      }
+    }
     isUnflushed |= status == Status.OK;
     return channel.send(status, session.id(), clientSequence, sequence, buffer, 0, length);
   }

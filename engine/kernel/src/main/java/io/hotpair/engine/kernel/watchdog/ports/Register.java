@@ -109,7 +109,7 @@ public interface Register {
         metadata.forcedNodeId(),
         metadata.wireVersion(),
         metadata.timeline(),
-        metadata.lossEpoch(),
+        metadata.loss(),
         metadata.siteState());
   }
 

@@ -39,5 +39,9 @@ public enum GrantReason {
   /** The members of the other site were dropped, which ends a site switch or its reversal. */
   SITE_ACTIVATED,
   /** An operator has chosen this side's history over an abandoned one. A timeline starts. */
-  HISTORY_KEPT
+  HISTORY_KEPT,
+  /** An operator has declared a rollback while the primary serves. An epoch starts. */
+  LOSS_DECLARED,
+  /** An operator has taken note of a loss. The members stay the same. */
+  LOSS_CONFIRMED
 }

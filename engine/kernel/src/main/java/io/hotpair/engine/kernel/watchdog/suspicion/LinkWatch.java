@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.watchdog.suspicion;
 /**
  * Measures how long a member's network has held up commits (N3). A busy or stalled node also falls
  * behind, so time counts only while the members send heartbeats and the standby has nothing to do.
+ * A record that waits for its fsync has arrived (D3).
  */
 final class LinkWatch {
   /** A link that carries this much within the timeout is busy rather than bad. */
@@ -29,7 +30,7 @@ final class LinkWatch {
   long ofStandby(NodeReport standby, NodeReport primary, long stepNs, long silenceNs) {
     boolean isHeard = primary.peerSilentNs(standby.nodeId()) < silenceNs;
     boolean isBusy = ((standby.receivedBytes() - receivedBefore) & Integer.MAX_VALUE) >= BUSY_BYTES;
-    if (primary.committed() >= awaited || (isHeard && (standby.held() >= awaited || isBusy))) {
+    if (primary.committed() >= awaited || (isHeard && (standby.appended() >= awaited || isBusy))) {
       awaited = primary.held();
       receivedBefore = standby.receivedBytes();
       waitedNs = 0;
@@ -40,7 +41,7 @@ final class LinkWatch {
   }
 
   /**
-   * Returns how long a primary has received nothing. A heartbeat that follows a slow fsync reports
+   * Returns how long a primary has received nothing. A heartbeat that follows a pause reports
    * silence too, but a primary that commits is receiving acks.
    */
   long ofPrimary(NodeReport primary, boolean isDeaf, long stepNs) {

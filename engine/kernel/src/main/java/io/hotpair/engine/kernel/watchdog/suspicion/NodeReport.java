@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.watchdog.suspicion;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.model.Timeline;
+import io.hotpair.engine.protocol.Member;
 import java.util.Arrays;
 
 /**
@@ -19,6 +20,8 @@ public final class NodeReport {
   private long epoch;
   private long lastEpoch;
   private long held;
+  private long appended;
+  private long complete;
   private long committed;
   private long applied;
   private long registerId;
@@ -64,13 +67,35 @@ public final class NodeReport {
   }
 
   /**
-   * Sets the epoch and sequence number of the last record in the node's journal. Both are 0 if the
+   * Sets the epoch and sequence number of the last record that the node holds. Both are 0 if the
    * journal is empty.
    */
   public NodeReport journal(long epochOfLast, long last) {
     lastEpoch = epochOfLast;
     held = last;
     return this;
+  }
+
+  /** Sets the last record in the node's journal, which may wait for its fsync. */
+  public NodeReport appended(long last) {
+    appended = last;
+    return this;
+  }
+
+  /** Returns how far the node has received. Release 0.5.0 reports only what it holds. */
+  long appended() {
+    return Math.max(held, appended);
+  }
+
+  /** Sets the earlier process of this directory that has fsynced all that it acknowledged (H2). */
+  public NodeReport complete(long ofIncarnation) {
+    complete = ofIncarnation;
+    return this;
+  }
+
+  /** Returns whether the node's journal has all that a member had acknowledged. */
+  public boolean vouchesFor(Member member) {
+    return complete == member.incarnation();
   }
 
   /** Sets the highest sequence numbers that the node knows to be committed and has applied. */
@@ -152,6 +177,8 @@ public final class NodeReport {
         .beat(other.beat, other.timestampNs)
         .adopted(other.version, other.epoch)
         .journal(other.lastEpoch, other.held)
+        .appended(other.appended)
+        .complete(other.complete)
         .progress(other.committed, other.applied)
         .follows(other.registerId, other.ownVersion)
         .timeline(other.timeline)

@@ -78,4 +78,12 @@ public final class NodeTable {
     }
     return true;
   }
+
+  /** Returns whether the process that a view names as its primary is sending heartbeats. */
+  public boolean isPrimaryAlive(View view, long nowNs) {
+    NodeWatch primary = find(view.primaryId());
+    return view.version() > 0
+        && primary != null
+        && primary.isAlive(view.incarnationOf(view.primaryId()), nowNs);
+  }
 }

@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.watchdog.takeover;
 import io.hotpair.engine.kernel.model.Ballot;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.ClusterMetadata;
+import io.hotpair.engine.kernel.model.LastLoss;
 import io.hotpair.engine.kernel.model.ProcessRegistration;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.StoredView;
@@ -58,8 +59,16 @@ public record RegisterContent(
         isBehind ? stored.forcedNodeId() : own.forcedNodeId(),
         wireVersion,
         stored.timeline(),
-        stored.lossEpoch(),
+        lossOf(own.loss(), stored),
         stored.siteState());
+  }
+
+  /** The nodes' loss counts, but they may not have received an operator's declaration yet. */
+  private static LastLoss lossOf(LastLoss own, StoredView stored) {
+    if (stored.view().version() == 0) {
+      return own.withoutEpoch();
+    }
+    return own.isDeclared() && own.epoch() == stored.loss().epoch() ? own : stored.loss();
   }
 
   public RegisterContent with(View other, ClusterMetadata next) {

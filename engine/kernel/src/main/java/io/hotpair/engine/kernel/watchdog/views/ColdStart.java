@@ -3,7 +3,6 @@ package io.hotpair.engine.kernel.watchdog.views;
 import io.hotpair.engine.kernel.watchdog.registration.Registrar;
 import io.hotpair.engine.kernel.watchdog.status.AwaitedNode;
 import io.hotpair.engine.kernel.watchdog.status.Blocker;
-import io.hotpair.engine.kernel.watchdog.status.GrantReason;
 import io.hotpair.engine.kernel.watchdog.status.Reason;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeTable;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeWatch;
@@ -38,17 +37,6 @@ public final class ColdStart {
   }
 
   /**
-   * Returns whether a grant lets the last primary resume with all committed records, which it has
-   * fsynced at its start (I7). That node may commit its whole journal before it starts an epoch. A
-   * further cold start must therefore not prefer a former member's later epoch.
-   */
-  public static boolean needsNoFormerMember(View view, Verdict.Grant grant) {
-    return grant.reason() == GrantReason.COLD_START
-        && grant.next().primaryId() == view.primaryId()
-        && !grant.mayLose();
-  }
-
-  /**
    * Evaluates a view whose members are all dead.
    *
    * @param former members of earlier views that may still be needed
@@ -61,7 +49,7 @@ public final class ColdStart {
         && last.isAlive(last.report().incarnation(), nowNs)
         && hasAllCommitted(view, last)) {
       // The primary appends each record before any other node can (P4).
-      return start(view, last);
+      return start(view, last, Verdict.Loss.NONE_AS_THE_PRIMARY_RESUMES);
     }
     List<Member> missing = new ArrayList<>();
     for (Member member : view.members()) {
@@ -118,8 +106,24 @@ public final class ColdStart {
     if (loss != null) {
       return new Verdict.Block(Blocker.of(loss));
     }
-    List<Member> unheard = hasAllCommitted(view, chosen) ? List.of() : unheardInactiveNodes();
-    return unheard.isEmpty() ? start(view, chosen) : new Verdict.Pending(unheard);
+    Verdict.Loss possible = possibleLoss(view, chosen);
+    List<Member> unheard = possible == Verdict.Loss.POSSIBLE ? unheardInactiveNodes() : List.of();
+    return unheard.isEmpty() ? start(view, chosen, possible) : new Verdict.Pending(unheard);
+  }
+
+  /**
+   * Every commit has waited for every member, and no member's journal is ahead of the chosen one
+   * (H2).
+   */
+  private Verdict.Loss possibleLoss(View view, NodeWatch chosen) {
+    if (hasAllCommitted(view, chosen)) {
+      return chosen.nodeId() == view.primaryId()
+          ? Verdict.Loss.NONE_AS_THE_PRIMARY_RESUMES
+          : Verdict.Loss.NONE;
+    }
+    boolean isAnyComplete =
+        view.members().stream().anyMatch(member -> restartCheck.isComplete(member, nodes));
+    return isAnyComplete ? Verdict.Loss.NONE : Verdict.Loss.POSSIBLE;
   }
 
   /**
@@ -140,10 +144,10 @@ public final class ColdStart {
             && restartCheck.findLoss(node, List.of()) == null);
   }
 
-  private Verdict start(View view, NodeWatch node) {
+  private Verdict start(View view, NodeWatch node, Verdict.Loss loss) {
     assert node.isHeard() : "only a node that has reported can start";
     Member primary = new Member(node.nodeId(), node.report().incarnation());
-    return NextView.coldStart(view, epoch.after(view), primary, !hasAllCommitted(view, node));
+    return NextView.coldStart(view, epoch.after(view), primary, loss);
   }
 
   /**

@@ -28,7 +28,8 @@ import java.util.List;
  *   TAKEN_OVER                     same          same               same
  *   FORCED                         the ballot's  the forced node    the primary only
  *   HISTORY_KEPT                   next          same               same
- *   SITE_STATE                     same          same               same
+ *   LOSS_DECLARED                  next          same               same
+ *   LOSS_CONFIRMED, SITE_STATE     same          same               same
  *   SITE_ACTIVATED                 same          same               those of the primary's site
  * </pre>
  *
@@ -44,10 +45,10 @@ public final class NextView {
     return new Verdict.Grant(next, GrantReason.FIRST_START, first.nodeId());
   }
 
-  static Verdict.Grant coldStart(View view, long epoch, Member primary, boolean mayLose) {
+  static Verdict.Grant coldStart(View view, long epoch, Member primary, Verdict.Loss loss) {
     assert epoch > view.epoch() : "a cold start begins an epoch";
     View next = new View(view.version() + 1, epoch, primary.nodeId(), List.of(primary));
-    return new Verdict.Grant(next, GrantReason.COLD_START, primary.nodeId(), mayLose, null);
+    return new Verdict.Grant(next, GrantReason.COLD_START, primary.nodeId(), loss, null);
   }
 
   static Verdict.Grant dropped(View view, List<Member> kept, int droppedId) {
@@ -86,13 +87,26 @@ public final class NextView {
     return same(view, GrantReason.HISTORY_KEPT, view.primaryId());
   }
 
+  public static Verdict.Grant lossDeclared(View view) {
+    View next = withNextEpoch(view, view.primaryId(), view.members());
+    return new Verdict.Grant(next, GrantReason.LOSS_DECLARED, view.primaryId());
+  }
+
+  public static Verdict.Grant lossConfirmed(View view) {
+    return same(view, GrantReason.LOSS_CONFIRMED, view.primaryId());
+  }
+
   static Verdict.Grant rollCall(View view) {
     return same(view, GrantReason.ROLL_CALL, view.primaryId());
   }
 
   static Verdict.Grant withSiteState(View view, SiteState state) {
     return new Verdict.Grant(
-        view.nextWith(view.members()), GrantReason.SITE_STATE, view.primaryId(), false, state);
+        view.nextWith(view.members()),
+        GrantReason.SITE_STATE,
+        view.primaryId(),
+        Verdict.Loss.NONE,
+        state);
   }
 
   static Verdict.Grant siteActivated(View view, Site site, SiteState state) {
@@ -100,7 +114,11 @@ public final class NextView {
     List<Member> kept =
         view.members().stream().filter(member -> site.has(member.nodeId())).toList();
     return new Verdict.Grant(
-        view.nextWith(kept), GrantReason.SITE_ACTIVATED, view.primaryId(), false, state);
+        view.nextWith(kept),
+        GrantReason.SITE_ACTIVATED,
+        view.primaryId(),
+        Verdict.Loss.NONE,
+        state);
   }
 
   private static Verdict.Grant same(View view, GrantReason why, int nodeId) {

@@ -50,6 +50,22 @@ public final class RestartCheck {
   }
 
   /**
+   * Returns whether a member has restarted with all that it had acknowledged, whatever happened to
+   * its host (H2). A copy of its directory has the same mark, so the directory must be beyond
+   * doubt.
+   */
+  boolean isComplete(Member member, NodeTable nodes) {
+    NodeWatch node = nodes.get(member.nodeId());
+    StorageIdentity served = register.metadata().storage(member);
+    return node.report().vouchesFor(member)
+        && served != null
+        && !served.isAccepted()
+        && isBack(member, node)
+        && findLoss(node, List.of(node)) == null
+        && findOldCopy(member, nodes) == null;
+  }
+
+  /**
    * Checks that a member of the last view has what any node has committed since the last loss,
    * unless its host has rebooted. If it had just rejoined, its own recorded position is as old as
    * its absence.
@@ -62,7 +78,7 @@ public final class RestartCheck {
     Position end = node.report().journal();
     for (NodeWatch witness : nodes.all()) {
       Position committed = lastSeen(witness).committed();
-      if (committed.epoch() >= register.metadata().lossEpoch() && end.compareTo(committed) < 0) {
+      if (committed.epoch() >= register.metadata().loss().epoch() && end.compareTo(committed) < 0) {
         return new Reason.JournalTooShort(
             member.nodeId(), presentStorage(node), end, member.nodeId(), committed, false);
       }

@@ -23,15 +23,31 @@ public sealed interface Verdict {
 
   /**
    * The watchdog should issue the view {@code next}. {@code nodeId} identifies the node that the
-   * change concerns. {@code mayLose} means that the new primary may lack committed records (R3).
-   * {@code siteState} is null unless it changes.
+   * change concerns. {@code siteState} is null unless it changes.
    */
-  record Grant(
-      View next, GrantReason reason, int nodeId, boolean mayLose, @Nullable SiteState siteState)
+  record Grant(View next, GrantReason reason, int nodeId, Loss loss, @Nullable SiteState siteState)
       implements Verdict {
     Grant(View next, GrantReason reason, int nodeId) {
-      this(next, reason, nodeId, false, null);
+      this(next, reason, nodeId, Loss.NONE, null);
     }
+
+    public boolean mayLose() {
+      return loss == Loss.POSSIBLE;
+    }
+  }
+
+  /** Whether the primary of a new view may lack committed records (R3, H2). */
+  enum Loss {
+    NONE,
+
+    /**
+     * The last primary has all committed records, and has fsynced them at its start (I7). It may
+     * commit its whole journal before it starts an epoch. A further cold start must therefore not
+     * prefer a former member's later epoch.
+     */
+    NONE_AS_THE_PRIMARY_RESUMES,
+
+    POSSIBLE
   }
 
   /** The watchdog cannot safely issue any view. */

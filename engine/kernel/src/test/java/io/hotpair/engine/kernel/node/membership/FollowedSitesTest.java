@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.LastLoss;
 import io.hotpair.engine.kernel.model.Site;
 import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.Sites;
@@ -26,7 +27,9 @@ class FollowedSitesTest {
 
   private void store(long epoch, Timeline timeline) {
     View view = LogRig.view(epoch, epoch, 0, 0, 10);
-    stored = new StoredView(1, view, List.of(), List.of(), -1, 0, timeline, 0, SiteState.STEADY);
+    stored =
+        new StoredView(
+            1, view, List.of(), List.of(), -1, 0, timeline, LastLoss.NONE, SiteState.STEADY);
   }
 
   private FollowedSites.History historyWith(long... epochsAndCounts) {

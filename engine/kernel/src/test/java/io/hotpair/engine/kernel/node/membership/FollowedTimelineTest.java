@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.LastLoss;
 import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.model.Timeline;
@@ -20,7 +21,8 @@ class FollowedTimelineTest implements StoredRegister.Store {
   private static final Timeline RIVAL = Timeline.after(20, List.of(Timeline.ROOT));
 
   private final EpochTable epochs = new EpochTable();
-  private final ReplicaProtocol protocol = new ReplicaProtocol(0, epochs, ProtocolSettings.DEFAULT);
+  private final ReplicaProtocol protocol =
+      new ReplicaProtocol(0, epochs, ProtocolSettings.DEFAULT, Durability.MAPPED);
   private final StoredRegister register =
       new StoredRegister(new FollowedRegister(1), this, StoredView.NONE, null);
   private final FollowedTimeline timeline = new FollowedTimeline(protocol, epochs, register);
@@ -45,7 +47,15 @@ class FollowedTimelineTest implements StoredRegister.Store {
   private void store(Timeline next) {
     register.onView(
         new StoredView(
-            1, alone(next.id()), List.of(), List.of(), -1, 6, next, next.id(), SiteState.STEADY));
+            1,
+            alone(next.id()),
+            List.of(),
+            List.of(),
+            -1,
+            6,
+            next,
+            LastLoss.of(next.id(), 0),
+            SiteState.STEADY));
   }
 
   @Test

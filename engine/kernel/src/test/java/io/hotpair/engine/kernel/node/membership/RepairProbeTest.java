@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.node.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.engine.kernel.model.LastLoss;
 import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.model.Timeline;
@@ -38,7 +39,7 @@ class RepairProbeTest {
   private static StoredView stored(long ballot, long version, Member... members) {
     View view = new View(version, 1, members[0].nodeId(), List.of(members));
     return new StoredView(
-        ballot, view, List.of(), List.of(), -1, 4, Timeline.ROOT, 0, SiteState.STEADY);
+        ballot, view, List.of(), List.of(), -1, 4, Timeline.ROOT, LastLoss.NONE, SiteState.STEADY);
   }
 
   private static Finding probe(long installedVersion, StoredView stored) {

@@ -23,7 +23,7 @@ class RepairTriggerTest {
       List.of(new Member(SELF, 1), new Member(1, 1), new Member(2, 1));
 
   private final ReplicaProtocol protocol =
-      new ReplicaProtocol(SELF, new EpochTable(), ProtocolSettings.DEFAULT);
+      new ReplicaProtocol(SELF, new EpochTable(), ProtocolSettings.DEFAULT, Durability.MAPPED);
   private RuntimeException corruption = new IllegalStateException("corrupt");
   private final RepairTrigger trigger =
       new RepairTrigger(protocol, () -> corruption, SILENCE_NS, DELAY_NS);

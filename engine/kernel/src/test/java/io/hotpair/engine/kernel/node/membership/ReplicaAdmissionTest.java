@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.LastLoss;
 import io.hotpair.engine.kernel.model.ProcessRegistration;
 import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.StorageIdentity;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the conditions that a joining replica must meet before commits wait for it. */
 class ReplicaAdmissionTest {
@@ -82,7 +82,7 @@ class ReplicaAdmissionTest {
   void shouldRestartTheWaitAfterACancelledAdmit() {
     assertAdmittedAfterAWhile(11);
     rig.journalAdmit(1, 1, 11, 1);
-    rig.tick(SETTINGS.timeouts().answerNs());
+    rig.tick(SETTINGS.timeouts().silenceNs());
     assertEquals("cancel v1 1.11", rig.output.last());
     rig.journal(1);
     rig.protocol.onCancelAdmitJournaled(1, 11);
@@ -213,16 +213,10 @@ class ReplicaAdmissionTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "20, 100, MAPPED, false",
-    "300, 100, MAPPED, true",
-    "20, 300, MAPPED, true",
-    "20, 100, FORCED, true",
-    "5, 10, FORCED, true"
-  })
+  @CsvSource({"20, 100, false", "300, 100, true", "20, 300, true", "5, 10, false"})
   void shouldAdmitADistantReplicaIfTheTimeoutsAllowForIt(
-      long floorMs, long ceilingMs, Durability durability, boolean isAdmitted) {
-    restartWith(PeerTimeouts.of(floorMs * 1_000_000, ceilingMs * 1_000_000, durability));
+      long floorMs, long ceilingMs, boolean isAdmitted) {
+    restartWith(PeerTimeouts.of(floorMs * 1_000_000, ceilingMs * 1_000_000));
     for (int i = 0; i < 20; i++) {
       rig.protocol.peers().onEcho(1, 11, rig.nowNs - 110_000_000, 0);
       keepCloseWithoutEcho(1);
@@ -230,10 +224,55 @@ class ReplicaAdmissionTest {
     assertEquals(isAdmitted, rig.output.hasSaid("admit"));
   }
 
-  @ParameterizedTest
-  @EnumSource(Durability.class)
-  void shouldWaitOnly100MsForAJoinerThatDies(Durability durability) {
-    restartWith(PeerTimeouts.of(20_000_000, 100_000_000, durability));
+  @Test
+  void shouldCountRecordsThatWaitForTheJoinersFsyncAsReceived() {
+    for (int i = 0; i < 20; i++) {
+      long fsynced = rig.epochs.lastSequence();
+      journal(2 * SETTINGS.admitLag());
+      rig.ack(1, 11, 1, fsynced);
+      rig.protocol.onAppended(1, 11, 1, rig.epochs.lastSequence());
+      rig.protocol.peers().onEcho(1, 11, rig.nowNs, 0);
+      step();
+    }
+    assertTrue(rig.output.hasSaid("admit"));
+  }
+
+  @Test
+  void shouldWaitForTheJoinersFsyncOfTheAdmitRecordWhileItBeats() {
+    stepsUntilAdmitted(11);
+    rig.journalAdmit(1, 1, 11, 1);
+    for (int i = 0; i < 10; i++) {
+      rig.protocol.onAppended(1, 11, 1, 2);
+      ackAndWait(1);
+    }
+    assertEquals("admit v1 1.11", rig.output.last());
+
+    rig.tick(SETTINGS.timeouts().silenceNs());
+    assertEquals("cancel v1 1.11", rig.output.last());
+  }
+
+  @Test
+  void shouldNotCountItsOwnFsyncOfTheAdmitRecordAgainstTheJoiner() {
+    rig = new LogRig().start(SETTINGS, Durability.FORCED);
+    rig.view(view(1, 1, SELF, SELF, INCARNATION));
+    rig.journal(1);
+    rig.protocol.onFsynced(1);
+    stepsUntilAdmitted(11);
+    rig.journalAdmit(1, 1, 11, 1);
+    for (int i = 0; i < 10; i++) {
+      ackAndWait(1);
+    }
+    assertEquals("admit v1 1.11", rig.output.last());
+
+    rig.protocol.onFsynced(2);
+    ackAndWait(1);
+    ackAndWait(1);
+    assertEquals("cancel v1 1.11", rig.output.last());
+  }
+
+  @Test
+  void shouldWaitOnly100MsForAJoinerThatDies() {
+    restartWith(PeerTimeouts.of(20_000_000, 100_000_000));
     stepsUntilAdmitted(11);
     rig.ack(1, 11, 1, 1);
     rig.journalAdmit(1, 1, 11, 1);
@@ -277,7 +316,7 @@ class ReplicaAdmissionTest {
 
   private void ackAndWait(long held) {
     rig.ack(1, 11, 1, held);
-    rig.tick(SETTINGS.timeouts().answerNs() * 2 / 3);
+    rig.tick(SETTINGS.timeouts().silenceNs() * 2 / 3);
   }
 
   private StoredRegister registerOnAHungDisk(Member replica) {
@@ -292,7 +331,7 @@ class ReplicaAdmissionTest {
             -1,
             4,
             Timeline.ROOT,
-            0,
+            LastLoss.NONE,
             SiteState.STEADY);
     StoredRegister.Store neverForced = Silent.of(StoredRegister.Store.class);
     return new StoredRegister(new FollowedRegister(1), neverForced, stored, null);

@@ -28,7 +28,7 @@ class SiteRepairTest {
     EpochTable epochs = new EpochTable();
     epochs.restore(VERSION, 1);
     epochs.restoreEnd(COMMITTED);
-    protocol = new ReplicaProtocol(nodeId, epochs, ProtocolSettings.DEFAULT);
+    protocol = new ReplicaProtocol(nodeId, epochs, ProtocolSettings.DEFAULT, Durability.MAPPED);
     Sites sites = new Sites(List.of(new Site("east", 0b1), new Site("west", inactiveNodes)));
     protocol.sites().configure(sites, () -> StoredView.NONE);
     protocol.onRegistered(1);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.LastLoss;
 import io.hotpair.engine.kernel.model.ProcessRegistration;
 import io.hotpair.engine.kernel.model.SiteState;
 import io.hotpair.engine.kernel.model.StorageIdentity;
@@ -31,7 +32,7 @@ class StoredRegisterTest implements StoredRegister.Store {
         -1,
         4,
         Timeline.ROOT,
-        0,
+        LastLoss.NONE,
         SiteState.STEADY);
   }
 

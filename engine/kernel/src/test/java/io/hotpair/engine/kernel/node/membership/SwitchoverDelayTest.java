@@ -41,8 +41,7 @@ class SwitchoverDelayTest {
 
   @Test
   void shouldWaitForHalfOfALongFailureDetectionTimeout() {
-    SwitchoverDelay distant =
-        new SwitchoverDelay(PeerTimeouts.of(300 * MS, 300 * MS, Durability.FORCED));
+    SwitchoverDelay distant = new SwitchoverDelay(PeerTimeouts.of(300 * MS, 300 * MS));
     assertTrue(distant.mustDelay(MOVED, PRESENT, SELF, 0));
     assertNull(distant.due(100, 149 * MS));
     assertEquals(MOVED, distant.due(100, 150 * MS));

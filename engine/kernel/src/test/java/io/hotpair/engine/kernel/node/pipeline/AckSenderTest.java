@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.node.pipeline;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.kernel.node.Silent;
+import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
@@ -43,10 +44,11 @@ class AckSenderTest {
     journal =
         ChronicleJournal.open(
             new ChronicleJournal.Context().directory(directory).clusterName("c").nodeId(1));
-    protocol = new ReplicaProtocol(1, journal.epochs(), ProtocolSettings.DEFAULT);
+    protocol =
+        new ReplicaProtocol(1, journal.epochs(), ProtocolSettings.DEFAULT, Durability.MAPPED);
     protocol.onRegistered(1);
     PeerOutput output = Silent.except(PeerOutput.class, (message, parts) -> take((long) parts[1]));
-    acks = new AckSender(journal, protocol, output, StageObserver.NONE, () -> awaited, HOLD_NS);
+    acks = new AckSender(protocol, output, StageObserver.NONE, () -> awaited, HOLD_NS);
   }
 
   @AfterEach

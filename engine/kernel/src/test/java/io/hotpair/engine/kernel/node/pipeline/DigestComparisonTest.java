@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
@@ -35,7 +36,7 @@ class DigestComparisonTest {
   @BeforeEach
   void open() {
 
-    protocol = new ReplicaProtocol(1, epochs, ProtocolSettings.DEFAULT);
+    protocol = new ReplicaProtocol(1, epochs, ProtocolSettings.DEFAULT, Durability.MAPPED);
     protocol.onRegistered(1);
     comparison = new DigestComparison(own, protocol, lossEpoch, recording());
     installView(1, OTHER);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.state.LossField;
 import io.hotpair.engine.kernel.state.OperationChecksums;
 import io.hotpair.engine.kernel.state.WindowField;
 import io.hotpair.engine.protocol.Member;
@@ -33,7 +34,7 @@ class OperationRingTest {
     assertTrue(taken > SIZE / 2 && taken < SIZE, "records taken: " + taken);
     assertEquals(0, ring.freeForRecords());
     View view = new View(2, 2, 0, List.of(new Member(0, 1)));
-    assertTrue(publisher.epochStart(view, 1, 0, 0, 1));
+    assertTrue(publisher.epochStart(view, 1, LossField.NONE, 0, 1));
   }
 
   @Test

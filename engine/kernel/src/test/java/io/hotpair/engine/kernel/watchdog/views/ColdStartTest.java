@@ -185,12 +185,12 @@ class ColdStartTest {
     site.startAll();
     site.run(FakeSite.SECOND);
     assertTrue(site.isWhole());
-    assertEquals(0, site.register.metadata().lossEpoch());
+    assertEquals(0, site.register.metadata().loss().epoch());
 
     site.killAll();
     site.hosts[site.view().primaryId()].boot();
     site.startAll();
     site.run(FakeSite.SECOND);
-    assertEquals(site.view().epoch(), site.register.metadata().lossEpoch());
+    assertEquals(site.view().epoch(), site.register.metadata().loss().epoch());
   }
 }

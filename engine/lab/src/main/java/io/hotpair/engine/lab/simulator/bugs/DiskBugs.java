@@ -10,9 +10,7 @@ import io.hotpair.engine.lab.simulator.network.FrameEdits.Ack;
 import io.hotpair.engine.lab.simulator.plan.InjectedBug;
 import io.hotpair.engine.protocol.Member;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Injected bugs that affect when records reach the disk. {@link
@@ -55,42 +53,47 @@ final class DiskBugs {
         && node.protocol().view().members().size() == 1;
   }
 
-  /** The only remaining member fsyncs one step late. */
+  /** The only remaining member's fsync takes effect only after the step that has counted it. */
   private static class ForcedNextStep implements BugInjector {
-    private final Set<Integer> due = new HashSet<>();
+    private final Map<Integer, Long> ended = new HashMap<>();
+    private final Map<Integer, Long> counted = new HashMap<>();
 
     @Override
-    public void force(SimNode node) {
+    public void force(SimNode node, long sequence) {
       if (isLeftAlone(node) && node.protocol().role() == NodeRole.PRIMARY) {
-        due.add(node.id());
+        ended.put(node.id(), sequence);
       } else {
-        node.disk().force();
+        node.disk().forceUpTo(sequence);
       }
     }
 
     @Override
     public void onDeath(SimNode node) {
-      due.remove(node.id());
+      ended.remove(node.id());
+      counted.remove(node.id());
     }
 
     @Override
     public void beforeStep(SimNode node) {
-      if (due.remove(node.id())) {
-        node.disk().force();
+      if (isDue(node)) {
+        node.disk().forceUpTo(counted.remove(node.id()));
+      }
+      if (ended.containsKey(node.id())) {
+        counted.put(node.id(), ended.remove(node.id()));
       }
     }
 
     boolean isDue(SimNode node) {
-      return due.contains(node.id());
+      return counted.containsKey(node.id());
     }
   }
 
   /** The only remaining member never fsyncs. */
   static final class NeverForced implements BugInjector {
     @Override
-    public void force(SimNode node) {
+    public void force(SimNode node, long sequence) {
       if (node.durability() != Durability.FORCED_WHEN_ALONE) {
-        node.disk().force();
+        node.disk().forceUpTo(sequence);
       }
     }
   }
@@ -109,9 +112,9 @@ final class DiskBugs {
    */
   static final class HeldNotForced implements BugInjector {
     @Override
-    public void force(SimNode node) {
-      if (node.durability() != Durability.FORCED_WHEN_ALONE || isLeftAlone(node)) {
-        node.disk().force();
+    public void force(SimNode node, long sequence) {
+      if (!isLeftAlone(node) || !node.protocol().isViewUnsettled()) {
+        node.disk().forceUpTo(sequence);
       }
     }
   }
@@ -130,8 +133,8 @@ final class DiskBugs {
   /** An fsync makes the records durable, but not the truncation that preceded them. */
   static final class CutNotForced implements BugInjector {
     @Override
-    public void force(SimNode node) {
-      node.disk().forceRecords();
+    public void force(SimNode node, long sequence) {
+      node.disk().forceRecords(sequence);
     }
   }
 

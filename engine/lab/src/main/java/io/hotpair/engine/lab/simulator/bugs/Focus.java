@@ -56,7 +56,7 @@ public record Focus(
     return new Focus(invariant, options.withSize(options.nodes(), count), durability, scenario);
   }
 
-  Focus durability(Durability mode) {
+  public Focus durability(Durability mode) {
     return new Focus(invariant, options, mode, scenario);
   }
 

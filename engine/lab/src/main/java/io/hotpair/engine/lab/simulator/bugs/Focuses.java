@@ -54,7 +54,7 @@ public final class Focuses {
           detectedBy("committed-is-fsynced")
               .durability(Durability.FORCED_WHEN_ALONE)
               .scenario(Scenarios::losePowerAlone);
-      case OVERLAP_FSYNCS_WITH_A_MAPPED_STANDBY ->
+      case OVERLAP_FSYNCS_WITH_A_MAPPED_STANDBY, COUNT_WHAT_WAS_APPENDED_DURING_AN_FSYNC ->
           detectedBy("sent-is-fsynced", Fault.CRASH_INSIDE).durability(Durability.FORCED);
       case COMMIT_BEFORE_THE_PRIMARYS_FSYNC ->
           detectedBy("committed-is-fsynced", Fault.CRASH_INSIDE).durability(Durability.FORCED);
@@ -131,6 +131,8 @@ public final class Focuses {
           detectedBy("one-operation-per-sequence")
               .kind(RunKind.RECOVERY)
               .durability(Durability.MAPPED);
+      case TAKE_EVERY_PROCESS_FOR_COMPLETE, CONFIRM_EVERY_LOSS ->
+          detectedBy("losses-are-reported").kind(RunKind.RECOVERY).durability(Durability.MAPPED);
       case PROMOTE_THE_INACTIVE_SITE ->
           detectedBy("sites-change-on-command", Fault.CRASH).kind(RunKind.SITE_SWITCH);
       case SWITCH_WITHOUT_AN_ADMISSION ->

@@ -66,6 +66,7 @@ public final class Injectors {
       case SUBSCRIBE_A_LINK_WITHOUT_ITS_EPOCH -> atNodes(LinkBugs::withoutEpoch);
       case RELEASE_WHAT_A_LINK_HAS_RECEIVED -> new LinkBugs.ConfirmingWhatIsReceived();
       case IGNORE_THE_EPOCH_OF_A_CONFIRMATION -> atNodes(LinkBugs::confirmingAnyEpoch);
+      case CONFIRM_EVERY_LOSS -> inRegisters(stored -> stored.with(stored.loss().confirmed()));
       case ORDER_HISTORIES_BY_BALLOT -> inRegisters(WatchdogBugs::withoutTimeline);
       case ACCEPT_THE_NEW_HOSTS_BOOT -> new OnlyBootIds(inRegisters(WatchdogBugs::withFirstBoots));
       default -> new LeftOut(bug);

@@ -73,7 +73,7 @@ final class WatchdogBugs {
               kept.forcedNodeId(),
               SimBuilds.FIRST,
               kept.timeline(),
-              kept.lossEpoch(),
+              kept.loss(),
               kept.siteState());
         });
   }
@@ -124,7 +124,7 @@ final class WatchdogBugs {
   }
 
   static ClusterMetadata withoutTimeline(ClusterMetadata metadata) {
-    return metadata.in(Timeline.ROOT, metadata.lossEpoch());
+    return metadata.in(Timeline.ROOT, metadata.loss());
   }
 
   static ClusterMetadata withFirstBoots(ClusterMetadata metadata) {

@@ -50,9 +50,9 @@ public interface BugInjector {
     return true;
   }
 
-  /** Fsyncs the node's journal. */
-  default void force(SimNode node) {
-    node.disk().force();
+  /** Ends an fsync of the node's journal, which has covered the records up to a sequence. */
+  default void force(SimNode node, long sequence) {
+    node.disk().forceUpTo(sequence);
   }
 
   /** Called when a node process crashes. */

@@ -81,6 +81,10 @@ public final class Checks {
     return oldJournal;
   }
 
+  public LossChecks losses() {
+    return losses;
+  }
+
   void onStart(SimNode node) {
     committedOn.computeIfPresent(node.disk(), (disk, last) -> Math.min(last, disk.last()));
     checkedCommitted[node.endpoint()] = 0;
@@ -263,7 +267,7 @@ public final class Checks {
     ReplicaProtocol protocol = node.protocol();
     if (protocol.view().names(node.id(), node.incarnation())) {
       // This also covers a step in which the node crashed before it reported the new view.
-      installedVersion = Math.max(installedVersion, protocol.view().version());
+      installedVersion = Math.max(installedVersion, protocol.settledVersion());
     }
     long committed = protocol.committed();
     if (committed < checkedCommitted[id]) {
@@ -362,7 +366,7 @@ public final class Checks {
    * <ul>
    *   <li>The node fsyncs every record.
    *   <li>A member on another host has lost no records.
-   *   <li>The durability mode is {@code FORCED_WHEN_ALONE}, and the node has installed a view in
+   *   <li>The durability mode is {@code FORCED_WHEN_ALONE}, and the node has fsynced for a view in
    *       which it is the only member.
    * </ul>
    *
@@ -384,7 +388,7 @@ public final class Checks {
         && node.isUp()
         && view.members().size() == 1
         && view.names(node.id(), node.incarnation())
-        && node.protocol().view().version() == view.version();
+        && node.protocol().settledVersion() == view.version();
   }
 
   /** Returns whether a member on another host still has every committed record. */

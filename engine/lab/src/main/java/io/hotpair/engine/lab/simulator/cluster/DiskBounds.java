@@ -5,6 +5,7 @@ import io.hotpair.engine.internal.launch.SnapshotSettings;
 import io.hotpair.engine.internal.snapshot.SnapshotSchedule;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.storage.OutputLimits;
+import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.ClusterMetadata;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.lab.simulator.base.Situation;
@@ -134,7 +135,13 @@ final class DiskBounds {
 
   private void checkRetention() {
     List<SnapshotStore.Entry> snapshots = snapshots();
-    if (snapshots.size() > settings.keep()) {
+    if (settings.policy() == RetentionPolicy.SPACE) {
+      // The oldest of them need not be far from the journal's start.
+      long most = settings.keep() + sim.capacities().get(Capacity.HISTORY_SNAPSHOTS).value() + 1;
+      if (snapshots.size() > most) {
+        fail("keeps " + snapshots.size() + " snapshots instead of at most " + most);
+      }
+    } else if (snapshots.size() > settings.keep()) {
       fail("keeps " + snapshots.size() + " snapshots instead of " + settings.keep());
     } else if (snapshots.size() == settings.keep() && settings.policy() != RetentionPolicy.KEEP) {
       long needed =
@@ -167,7 +174,8 @@ final class DiskBounds {
     boolean isOver =
         log.laterSegments().size() >= 2
             && log.laterSegments().first() - 1 <= node.pipeline().outputs().published()
-            && log.length(log.first(), log.last()) > limits.maxBytes();
+            && log.length(log.first(), log.last()) > limits.maxBytes()
+            && (!limits.isHistory() || mustGiveWay(log));
     if (!isOver || excessSince < log.first() || excessSince > log.last()) {
       excessSince = isOver ? log.last() : 0;
       excessSamples = 0;
@@ -175,6 +183,13 @@ final class DiskBounds {
         && ++excessSamples > PATIENCE) {
       fail("keeps " + log.length(log.first(), log.last()) + " bytes of outputs, " + limits);
     }
+  }
+
+  /** Outputs that share a budget go only after the older records, and keep their minimum (E3). */
+  private boolean mustGiveWay(SimDisk log) {
+    long end = log.laterSegments().first() - 1;
+    return RetentionChecks.isEnough(sim, log.length(end + 1, log.last()))
+        && (settings.policy() != RetentionPolicy.SPACE || log.output(end).madeBy() < disk.first());
   }
 
   private void fail(String excess) {

@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
 
 /**
  * Checks that one launch of a node sends and commits only what its durability mode allows, given
- * what its disk has (P4, D1). Breaking these rules loses data only if the power fails within one
- * fsync.
+ * what its disk has (P4, D1, D3). Breaking these rules loses data only if the power fails within
+ * one fsync.
  */
 final class DurabilityChecks {
   private final SimRun sim;
@@ -26,6 +26,8 @@ final class DurabilityChecks {
 
   /** The processes whose report of forced durability has reached this launch. */
   private final Set<Member> reported = new HashSet<>();
+
+  private long committedBeforeView;
 
   DurabilityChecks(SimRun sim, SimNode node) {
     this.sim = sim;
@@ -78,19 +80,37 @@ final class DurabilityChecks {
     return !isForced(member) && reported.stream().anyMatch(it -> it.nodeId() == member.nodeId());
   }
 
-  /** Checks that a sole member commits only fsynced records. */
+  /**
+   * Notes what the node has committed under earlier views, up to the moment of the installation.
+   */
+  void onViewInstalled() {
+    committedBeforeView = node.protocol().committed();
+  }
+
+  /** Checks that a forced node or a sole member commits only what it has fsynced (D3, W4). */
   void onCommitted(long committed) {
-    if (node.durability() != Durability.MAPPED && isAlone() && committed > node.disk().forced()) {
-      fail("committed-is-fsynced", "commits record " + committed + " alone");
+    boolean isCommittedAlone =
+        node.durability() != Durability.MAPPED && isAlone() && committed > committedBeforeView;
+    if ((isCommittedAlone || node.durability() == Durability.FORCED)
+        && committed > node.disk().forced()) {
+      fail("committed-is-fsynced", "commits record " + committed);
+    }
+    if (isCommittedAlone
+        && node.disk().kept().forcedVersion() < node.protocol().view().version()
+        && !sim.injector().injects(InjectedBug.FORGET_TO_FORCE_WHAT_THE_REGISTER_HAS)) {
+      sim.fail(
+          new Violation(
+              "committed-is-fsynced",
+              node.name() + " commits alone under a view that is not fsynced"));
     }
   }
 
-  /** Counts D1's rare situations, before a node's duty cycle blocks in an fsync. */
+  /** Counts D1's rare situations, when the journal's fsync begins. */
   void beforeFsync() {
     View view = node.protocol().view();
     if (node.protocol().role() == NodeRole.HOT && node.durability() == Durability.FORCED) {
       SimNode primary = sim.node(view.primaryId());
-      if (primary.isInFsync() && primary.disk().forced() < node.disk().last()) {
+      if (primary.isUp() && primary.disk().forced() < node.disk().last()) {
         sim.reach(Situation.RECORD_AHEAD_OF_FSYNC);
       }
     } else if (node.protocol().role() == NodeRole.PRIMARY

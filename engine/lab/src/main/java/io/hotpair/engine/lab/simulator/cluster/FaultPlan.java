@@ -131,7 +131,11 @@ public final class FaultPlan {
       case SLOW_DISK -> {
         SimDisk disk = node.disk();
         disk.slow(random.scaled(100_000, 30_000_000));
-        later(() -> disk.slow(0));
+        node.slowDownFsyncs(random.happens(0.5) ? random.scaled(1_000_000, 200_000_000) : 0);
+        later(() -> {
+          disk.slow(0);
+          node.slowDownFsyncs(0);
+        });
       }
       case FULL_DISK -> {
         SimDisk disk = node.disk();

@@ -1,9 +1,11 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.kernel.state.LossField;
+import io.hotpair.engine.kernel.state.RulesRecord;
 import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
+import io.hotpair.engine.service.HistoryLoss.Cause;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.sbe.EpochStartDecoder;
 import io.hotpair.journal.sbe.RecordKind;
@@ -11,8 +13,10 @@ import java.util.HashSet;
 import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Checks that the service learns of each loss of history once, and before anything else (H1). */
-final class LossChecks {
+/**
+ * Checks that the service learns of each loss of history once, and before anything else (H1, H2).
+ */
+public final class LossChecks {
   private static final String INVARIANT = "losses-are-reported";
 
   private final SimRun sim;
@@ -23,14 +27,48 @@ final class LossChecks {
   /** The sequence of the history's first RULES record, apart from an {@link OldJournal}'s. */
   private long firstRules = Long.MAX_VALUE;
 
-  private boolean isReportDue;
+  private Report next = Report.POSSIBLE;
+
+  /** The cause that the next report must state, or null for any. */
+  private Cause cause;
+
+  private int rules;
+
+  /** What the next epoch's first record must say about a loss. */
+  private enum Report {
+    POSSIBLE,
+    DUE,
+    RULED_OUT
+  }
 
   LossChecks(SimRun sim) {
     this.sim = sim;
   }
 
   void onLoss() {
-    isReportDue = true;
+    expect(Report.DUE);
+  }
+
+  public void onLoss(Cause expected) {
+    onLoss();
+    cause = expected;
+  }
+
+  /** Checks that the active watchdog still wants a power failure to be confirmed. */
+  public void requireUnconfirmed() {
+    if (!sim.watchdog().register().metadata().loss().isUnconfirmed()) {
+      throw new Violation(INVARIANT, "no operator has to confirm the power failure");
+    }
+  }
+
+  /** Notes a power failure after which the cluster can prove that it has lost nothing (H2). */
+  void onFalseAlarmRuledOut() {
+    expect(Report.RULED_OUT);
+  }
+
+  private void expect(Report report) {
+    next = report;
+    cause = null;
     for (SimNode process : sim.processes()) {
       SimDisk disk = process.disk();
       for (long sequence = disk.first(); sequence <= disk.last(); sequence++) {
@@ -45,6 +83,9 @@ final class LossChecks {
     if (OldJournal.has(record)) {
       return;
     }
+    if (record.kind() == RecordKind.RULES) {
+      rules = RulesRecord.next(record.buffer(), record.payloadOffset()).hotpair();
+    }
     boolean hasRules = record.sequence() > firstRules;
     if (!hasRules) {
       firstRules = record.kind() == RecordKind.RULES ? record.sequence() : Long.MAX_VALUE;
@@ -52,19 +93,28 @@ final class LossChecks {
     if (!hasRules && record.kind() == RecordKind.EPOCH_START) {
       return; // the first RULES record reports the loss of a whole history
     }
-    long lossEpoch = LossField.ofStored(record);
-    if (lossEpoch != LossField.NONE) {
+    LossField loss = LossField.ofStored(record);
+    if (loss.isPresent()) {
       sim.reach(Situation.LOSS_REPORTED);
-      if (hasRules && (record.kind() == RecordKind.RULES || previousEpoch(record) >= lossEpoch)) {
+      if (hasRules
+          && (record.kind() == RecordKind.RULES || previousEpoch(record) >= loss.epoch())) {
         throw new Violation(INVARIANT, "record " + record.sequence() + " reports an old loss");
       }
     }
-    if (isReportDue && !earlierEpochs.contains(record.epoch())) {
-      if (lossEpoch == LossField.NONE) {
-        throw new Violation(
-            INVARIANT, "record " + record.sequence() + " follows a loss, but does not report it");
+    if (next != Report.POSSIBLE && !earlierEpochs.contains(record.epoch())) {
+      if (loss.isPresent() != (next == Report.DUE)) {
+        String fault =
+            next == Report.DUE
+                ? " follows a loss, but does not report it"
+                : " reports a loss that a complete member rules out";
+        throw new Violation(INVARIANT, "record " + record.sequence() + fault);
       }
-      isReportDue = false;
+      if (cause != null && loss.cause() != new LossField(1, cause).under(rules).cause()) {
+        throw new Violation(
+            INVARIANT,
+            "record " + record.sequence() + " blames " + loss.cause() + " for a " + cause);
+      }
+      next = Report.POSSIBLE;
     }
   }
 

@@ -24,6 +24,7 @@ import io.hotpair.engine.kernel.node.ports.NodeSettings;
 import io.hotpair.engine.kernel.state.OutputStreams;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
 import io.hotpair.engine.lab.simulator.base.SimulatedCrash;
+import io.hotpair.engine.lab.simulator.base.Situation;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.network.SimInterface;
 import io.hotpair.engine.lab.simulator.network.StreamType;
@@ -60,6 +61,7 @@ final class NodeProcess {
   private final TimestampCheck timestamps;
   private final Durability durability;
   private final DurabilityChecks durabilityChecks;
+  private final SimFsyncThread fsyncThread;
   private Journal journal;
   private NodeTrace trace;
   private Node pipeline;
@@ -80,6 +82,7 @@ final class NodeProcess {
     timestamps = new TimestampCheck(sim, node, clocks);
     durability = sim.nextDurability(node.id());
     durabilityChecks = new DurabilityChecks(sim, node);
+    fsyncThread = new SimFsyncThread(sim, node);
   }
 
   private long readClock() {
@@ -92,7 +95,7 @@ final class NodeProcess {
   void start(NodeStorage files, int maxClients) {
     journal = files.journal();
     trace = new NodeTrace(sim, node, storage);
-    TransportPeerOutput output = new TransportPeerOutput(node.id(), () -> {}, () -> {}, () -> {});
+    TransportPeerOutput output = new TransportPeerOutput(node.id(), () -> {}, () -> {});
     node.disk().leaveClusterIfUnused();
     SimDirectory directory = new SimDirectory(sim, node);
     NodeSetup setup = setup(directory);
@@ -193,8 +196,14 @@ final class NodeProcess {
       sim.checks().afterStep(node);
       storage.takeLastSnapshot(pipeline);
       storage.digests().storeLast(pipeline);
+      markComplete();
       throw new SimulatedCrash(false);
     }
+  }
+
+  /** The last step of an orderly stop. */
+  void markComplete() {
+    keeper.onStopped(journal);
   }
 
   /** Checks the records of a duty cycle that is not over yet. */
@@ -225,6 +234,14 @@ final class NodeProcess {
     if (pipeline.isDutyDue()) {
       pipeline.onDuty(readClock());
     }
+    // In production, the thread also wakes once a second, which is what links wait for.
+    if (pipeline.takeFsyncRequest(node.monotonicNs())
+        || (link().isPresent() && random.happens(0.02))) {
+      fsyncThread.wake();
+    }
+    if (pipeline.isDiskHung()) {
+      sim.reach(Situation.HUNG_FSYNC);
+    }
     adapters.registration().onDuty(streams.control(), node.monotonicNs());
     if (adapters.registration().isRegistered()) {
       adapters.heartbeats().onDuty(streams.control(), node.monotonicNs());
@@ -241,8 +258,14 @@ final class NodeProcess {
     if (random.happens((double) sim.parameters().stepNs() / sim.parameters().writeBackNs())) {
       node.disk().writeBack();
     }
-    if (random.happens(0.2) && node.threads().isWritingInBackground()) {
-      node.run(SimThreads.Name.KEEPER, this::runKeeperThread);
+    if (node.threads().isWritingInBackground()) {
+      node.run(SimThreads.Name.JOURNAL_FSYNC, () -> fsyncThread.run(pipeline.fsyncs()));
+      if (!pipeline.keptRegister().isForced() && random.happens(0.5)) {
+        node.run(SimThreads.Name.VIEW_FSYNC, pipeline.keptRegister()::flush);
+      }
+      if (random.happens(0.2)) {
+        node.run(SimThreads.Name.KEEPER, keeper::flush);
+      }
     }
     double share = sim.parameters().storage().threadShare();
     int usualTurns = random.happens(share) ? 1 : 0;
@@ -256,13 +279,6 @@ final class NodeProcess {
     }
     if (random.happens(UPKEEP_SHARE)) {
       node.run(SimThreads.Name.UPKEEP, () -> storage.digests().onDuty(pipeline));
-    }
-  }
-
-  private void runKeeperThread() {
-    keeper.flush();
-    if (random.happens(0.1)) {
-      pipeline.links().syncJournal();
     }
   }
 
@@ -303,6 +319,10 @@ final class NodeProcess {
 
   StorageTasks storage() {
     return storage;
+  }
+
+  SimFsyncThread fsyncThread() {
+    return fsyncThread;
   }
 
   Durability durability() {

@@ -38,6 +38,7 @@ final class NodeTrace implements NodeEvents {
     installedVersion = view.version();
 
     sim.checks().onViewInstalled(node, view);
+    node.durabilityChecks().onViewInstalled();
     event("installs version # epoch #", view.version(), view.epoch());
     sim.line(node.name(), "  " + role + " in " + view);
   }

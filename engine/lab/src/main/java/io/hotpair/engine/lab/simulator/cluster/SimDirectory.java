@@ -13,6 +13,7 @@ import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.transport.frame.ClusterId;
+import java.util.List;
 
 /** One process's access to the MEMBERSHIP and VIEW files of a simulated directory. */
 final class SimDirectory implements MembershipKeeper.Store, StoredRegister.Store {
@@ -115,8 +116,15 @@ final class SimDirectory implements MembershipKeeper.Store, StoredRegister.Store
   }
 
   @Override
-  public long forced() {
-    return disk.forced();
+  public List<Long> complete() {
+    boolean isAlways = injector.injects(InjectedBug.TAKE_EVERY_PROCESS_FOR_COMPLETE);
+    return isAlways ? node.past().earlierIncarnations() : disk.complete();
+  }
+
+  @Override
+  public void keepComplete(List<Long> incarnations) {
+    node.points().awaitFsync();
+    disk.keepComplete(incarnations);
   }
 
   @Override

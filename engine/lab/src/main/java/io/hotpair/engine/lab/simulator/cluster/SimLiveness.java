@@ -46,6 +46,10 @@ final class SimLiveness {
     underWay.clear();
   }
 
+  void endMistakes() {
+    mistakeNs = Long.MAX_VALUE;
+  }
+
   void deliver(WatchdogProtocol protocol, long monotonicNs) {
     if (!isEnabled) {
       return;

@@ -173,12 +173,19 @@ public final class SimNode {
   private void beforeFsync() {
     noteIncarnation();
     process.checkTimestamps();
-    durabilityChecks().beforeFsync();
     sim.checks().afterStep(this);
   }
 
   boolean isOnSnapshotThread() {
     return scheduler.isRunning(SimThreads.Name.SNAPSHOTS);
+  }
+
+  long drawFsyncNs() {
+    return scheduler.drawFsyncNs(1) + threads.fsyncDelayNs();
+  }
+
+  SimFsyncThread fsyncThread() {
+    return process.fsyncThread();
   }
 
   /** Returns whether any thread is in an fsync. */
@@ -226,7 +233,8 @@ public final class SimNode {
     if (durability() != sim.parameters().durability(id)) {
       sim.line(name, "has the durability " + durability());
     }
-    nextNs = localNs() + random.about(sim.parameters().stepNs());
+    cycleEndNs = localNs();
+    nextNs = cycleEndNs + random.about(sim.parameters().stepNs());
   }
 
   /** Corrupts the memory of the running service. */
@@ -339,6 +347,15 @@ public final class SimNode {
     nextNs = Long.MAX_VALUE;
   }
 
+  /** Like {@link #end}, but the process closes its journal first. */
+  void endInOrder() {
+    if (isUp) {
+      points.disarm();
+      process.markComplete();
+    }
+    end();
+  }
+
   public void stall(long forNs) {
     if (isUp) {
       nextNs = Math.max(nextNs, sim.nowNs()) + forNs;
@@ -387,6 +404,11 @@ public final class SimNode {
   /** Slows the service and the reading of the output log down, until {@link #repair} is called. */
   public void slowDown(long operationNs, long outputTurnNs) {
     threads.slowDown(operationNs, outputTurnNs);
+  }
+
+  /** Adds to each fsync that a commit waits for, until {@link #repair} is called. */
+  public void slowDownFsyncs(long byNs) {
+    threads.slowDownFsyncs(byNs);
   }
 
   /** Pauses the snapshot thread, at most until {@link #repair} is called. */

@@ -246,6 +246,11 @@ public final class SimRun {
     faultPhaseNs = nowNs();
   }
 
+  /** Stops the liveness connections from reporting running processes as dead. */
+  public void endFalseSuspicions() {
+    liveness.endMistakes();
+  }
+
   public RecoveryChecks recovery() {
     return recovery;
   }

@@ -227,7 +227,19 @@ final class SimStorage implements StoragePort {
 
     @Override
     public void force() {
-      sim.injector().force(node);
+      disk.force();
+    }
+
+    @Override
+    public boolean defersFsync(long sequence) {
+      return node.isUp() && node.fsyncThread().begins(sequence);
+    }
+
+    @Override
+    public void onTruncated() {
+      if (node.isUp()) {
+        node.fsyncThread().onJournalTruncated();
+      }
     }
 
     @Override
@@ -250,7 +262,7 @@ final class SimStorage implements StoragePort {
 
     @Override
     public void onPruned() {
-      RetentionChecks.afterPruningRecords(sim, node);
+      RetentionChecks.afterPruningRecords(sim, node, wasLow || disk.isNearlyFull());
       RestartCheck.run(sim, node, "pruning the journal");
     }
 

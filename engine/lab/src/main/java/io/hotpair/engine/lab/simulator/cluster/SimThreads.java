@@ -22,7 +22,11 @@ final class SimThreads {
   enum Name {
     /** Runs the protocol, and on a node also the service. */
     DUTY_CYCLE,
-    /** Stores the membership and the view, and fsyncs the journal for links. */
+    /** Fsyncs the journal. See {@link SimFsyncThread}. */
+    JOURNAL_FSYNC,
+    /** Fsyncs the stored view. */
+    VIEW_FSYNC,
+    /** Stores the membership. */
     KEEPER,
     OUTPUTS,
     SNAPSHOTS,
@@ -79,11 +83,15 @@ final class SimThreads {
     return sim.nowNs() + points.spentNs();
   }
 
+  /** Draws the duration of an fsync, which writes {@code factor} times the usual amount. */
+  long drawFsyncNs(int factor) {
+    return random.between(1, 2 * meanFsyncNs * factor) + slowdownNs.getAsLong();
+  }
+
   private void awaitFsync() {
     Name thread = running;
     boolean isBackground = thread != null && thread != Name.DUTY_CYCLE;
-    long longestNs = 2 * meanFsyncNs * (isBackground ? BACKGROUND_FACTOR : 1);
-    long durationNs = random.between(1, longestNs) + slowdownNs.getAsLong();
+    long durationNs = drawFsyncNs(isBackground ? BACKGROUND_FACTOR : 1);
     if (thread == null) {
       points.spend(durationNs); // no other process can see a launch
       return;

@@ -25,6 +25,7 @@ import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.sbe.AdmitRequestDecoder;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.function.ObjLongConsumer;
 
 /**
  * A simulated watchdog. Its register persists, and each start creates a new production protocol
@@ -398,15 +399,22 @@ public final class SimWatchdog {
 
   /** Runs {@code hotpair promote --keep-history}, and returns whether a timeline has started. */
   public boolean keepHistory() {
+    return decide((active, nowNs) -> {
+      sim.line(name, active.history().plan(nowNs));
+      active.history().keep(active.view().version(), nowNs);
+      sim.event(name, "keeps its history");
+    });
+  }
+
+  /** Runs an operator's command, and returns whether it has succeeded. */
+  public boolean decide(ObjLongConsumer<WatchdogProtocol> command) {
     try {
       if (isUp) {
-        sim.line(name, protocol.history().plan(monotonicNs()));
-        protocol.history().keep(protocol.view().version(), monotonicNs());
-        sim.event(name, "keeps its history");
+        command.accept(protocol, monotonicNs());
         return true;
       }
-    } catch (IllegalStateException e) {
-      sim.line(name, "keeps nothing: " + e.getMessage());
+    } catch (IllegalStateException | SpentDecisionException e) {
+      sim.line(name, "refuses a command: " + e.getMessage());
     } catch (SimulatedCrash crash) {
       crash(random.about(sim.parameters().meanDownNs()));
     }

@@ -14,6 +14,7 @@ final class ThreadFaults {
   private long pauseNs;
   private long operationNs;
   private long outputTurnNs;
+  private long fsyncDelayNs;
   private long lastOutputTurnNs;
 
   ThreadFaults(SimRandom random) {
@@ -56,6 +57,14 @@ final class ThreadFaults {
     return operationNs;
   }
 
+  void slowDownFsyncs(long byNs) {
+    fsyncDelayNs = byNs;
+  }
+
+  long fsyncDelayNs() {
+    return fsyncDelayNs;
+  }
+
   /** A slow service lengthens the duty cycle, but a slow output thread keeps its own time. */
   long outputTurns(long nowNs, int usualTurns) {
     if (outputTurnNs == 0) {
@@ -70,6 +79,7 @@ final class ThreadFaults {
   void repair() {
     readingsToPause = 0;
     slowDown(0, 0);
+    fsyncDelayNs = 0;
     hang = SimNode.Hang.NOTHING;
     isApplyingLate = false;
     snapshotsPausedUntilNs = 0;

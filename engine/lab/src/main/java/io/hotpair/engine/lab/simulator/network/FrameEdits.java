@@ -258,6 +258,9 @@ public final class FrameEdits {
       return 0;
     }
     int offset = frame.recordOffset();
+    if (RecordFlyweight.isOutput(frame.buffer(), offset, frame.length() - offset)) {
+      return 0;
+    }
     if (!frame.hasPack()) {
       return new RecordFlyweight().wrap(frame.buffer(), offset, frame.length() - offset).sequence();
     }

@@ -82,6 +82,9 @@ public final class DrawnCapacities {
       case RUN_BYTES -> range(32, 600);
       case BATCH_BYTES -> range(32, 600);
       case RECORDS_PER_CLOCK_READ -> range(1, 4);
+      case LEAST_HISTORY_BYTES -> range(500, 8_000);
+      case HISTORY_SNAPSHOTS -> range(1, 3);
+      case FSYNC_GROUP_RECORDS -> range(1, 8);
       case COMMITS_PER_CYCLE -> range(2, 16);
       case APPLY_BACKLOG -> range(1, 16);
       case KEPT_DIGESTS -> range(2, 8);
@@ -96,6 +99,7 @@ public final class DrawnCapacities {
       case REQUESTS_INDEXED_PER_CALL -> range(1, 16);
       case DRAINED_PER_CYCLE -> range(1, 8);
       case TRIMMED_PER_CYCLE -> range(1, 8);
+      case LINK_CONFIRMATION_NS -> range(MS, 50 * MS);
       case RELAY_DELAY_NS -> range(2 * MS, 8 * MS);
       case RELAY_SCAN -> range(2, 16);
       case RELAYED_PER_CYCLE -> range(1, 8);

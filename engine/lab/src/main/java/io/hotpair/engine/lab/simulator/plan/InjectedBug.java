@@ -58,6 +58,8 @@ public enum InjectedBug {
   APPLY_BEFORE_FORCING_WHEN_ALONE("P9"),
   /** The only remaining member sends a record before fsyncing the record (P4). */
   SEND_BEFORE_FORCING_WHEN_ALONE("P4"),
+  /** An fsync counts for the records that were appended while it was under way (D3). */
+  COUNT_WHAT_WAS_APPENDED_DURING_AN_FSYNC("D3"),
   /** A standby with forced durability does not wait for the primary's fsync (D1). */
   COMMIT_BEFORE_THE_PRIMARYS_FSYNC("D1"),
   /**
@@ -110,6 +112,10 @@ public enum InjectedBug {
   CARRY_A_DECISION_OUT_AGAIN("I5"),
   /** The last primary resumes alone although its host has lost power (I7). */
   FORGET_THAT_A_HOST_LOST_ITS_POWER("I7"),
+  /** A process that answers from memory counts as complete after a power failure (H2). */
+  TAKE_EVERY_PROCESS_FOR_COMPLETE("H2"),
+  /** The register stores every loss as confirmed, and so forgets a declaration too (H2). */
+  CONFIRM_EVERY_LOSS("H2"),
   /** The last primary restarts alone, although a standby reports a longer journal (J4). */
   IGNORE_A_LONGER_JOURNAL("J4"),
   /** The last primary restarts alone, although it has reported a failed write (J4). */

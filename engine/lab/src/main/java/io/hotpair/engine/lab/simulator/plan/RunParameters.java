@@ -11,6 +11,7 @@ import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.PeerTimeouts;
 import io.hotpair.engine.kernel.node.membership.Probation;
 import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
+import io.hotpair.engine.kernel.node.ports.FsyncSettings;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.watchdog.suspicion.WatchdogTimings;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
@@ -59,6 +60,8 @@ public final class RunParameters {
           Fault.SLOW_RESTORE,
           Fault.STRAY_COMMAND,
           Fault.REJECTED_OPERATION);
+
+  private static final long LONGEST_STUCK_NS = 300 * MS;
 
   private final int nodes;
   private final Sites sites;
@@ -170,7 +173,7 @@ public final class RunParameters {
     boolean isProgressWatched =
         (options.kind() == RunKind.PERMANENT || random.happens(0.7))
             && !isInjected.test(InjectedBug.TRUST_HEARTBEATS_WITHOUT_PROGRESS);
-    long stuckNs = random.scaled(60 * MS, 300 * MS);
+    long stuckNs = random.scaled(60 * MS, LONGEST_STUCK_NS);
     progressTimeoutNs = isProgressWatched ? stuckNs : 0;
     ackHoldNs = random.happens(0.5) ? random.scaled(MS / 10, 5 * MS) : 0;
     Deployment owners = Deployment.draw(has(Fault.SECOND_PROCESS), isLinked, random.split());
@@ -260,6 +263,8 @@ public final class RunParameters {
         maxClients,
         sessionTimeoutNs,
         mode,
+        new FsyncSettings(
+            2 * writeBackNs, 0, 0, progressTimeoutNs == 0 ? LONGEST_STUCK_NS : progressTimeoutNs),
         new PipelineSettings.Waits(
             drawn.sendPatienceNs(), ackHoldNs, secondAnswerNs, drawn.turnNs(), drawn.backlogNs()),
         capacities);
@@ -277,7 +282,7 @@ public final class RunParameters {
     return new ProtocolSettings(
         intervals.requestNs(),
         intervals.askNs(),
-        new PeerTimeouts(60 * MS, 60 * MS, 10 * MS),
+        new PeerTimeouts(60 * MS, 10 * MS),
         sizes.pipeline().admitLag(),
         intervals.settleNs(),
         intervals.watchdogSilenceNs(),

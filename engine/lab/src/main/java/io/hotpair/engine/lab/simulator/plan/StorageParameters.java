@@ -6,6 +6,9 @@ import io.hotpair.engine.internal.snapshot.SnapshotSchedule;
 import io.hotpair.engine.internal.storage.OutputLimits;
 import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The storage settings that a seed draws.
@@ -20,7 +23,14 @@ public record StorageParameters(
     long segmentBytes,
     int padding,
     double threadShare) {
-  private static final long NO_LIMIT = 1L << 50;
+  private static final long NO_LIMIT = OutputLimits.NONE;
+  private static final List<RetentionPolicy> POLICIES =
+      Stream.of(
+              Collections.nCopies(6, RetentionPolicy.DELETE),
+              Collections.nCopies(3, RetentionPolicy.SPACE),
+              List.of(RetentionPolicy.KEEP))
+          .flatMap(List::stream)
+          .toList();
   private static final int FULL_CORE = 100;
   private static final int MAX_TRANSFER_TURNS = 24;
 
@@ -33,20 +43,25 @@ public record StorageParameters(
             sometimes(isRetentionShort, 1_000_000_000, 30_000_000_000L, 0, random),
             sometimes(isRetentionShort, 8, 100, 0, random),
             digestInterval);
+    long historyBytes = sometimes(isRetentionShort, 4_000, 200_000, 0, random);
     SnapshotSettings snapshots =
         new SnapshotSettings(
             schedule,
             random.below(4),
             FULL_CORE,
             1 + random.below(2),
-            random.happens(0.1) ? RetentionPolicy.KEEP : RetentionPolicy.DELETE,
+            random.oneOf(POLICIES),
             null,
+            historyBytes,
             random.scaled(1, 200),
             0);
+    long ownBytes = sometimes(isRetentionShort, 2_000, 100_000, NO_LIMIT, random);
+    boolean isHistory = random.happens(0.3);
     OutputLimits outputs =
         new OutputLimits(
-            sometimes(isRetentionShort, 2_000, 100_000, NO_LIMIT, random),
-            sometimes(isRetentionShort, 16, 500, NO_LIMIT, random));
+            isHistory ? (historyBytes == 0 ? NO_LIMIT : historyBytes) : ownBytes,
+            sometimes(isRetentionShort, 16, 500, NO_LIMIT, random),
+            isHistory);
     return new StorageParameters(
         snapshots,
         outputs,

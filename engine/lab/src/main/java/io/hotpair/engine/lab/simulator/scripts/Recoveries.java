@@ -20,6 +20,7 @@ import io.hotpair.engine.lab.simulator.cluster.SimWatchdog;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import io.hotpair.engine.protocol.View;
+import io.hotpair.engine.service.HistoryLoss.Cause;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -67,16 +68,47 @@ public final class Recoveries {
   void incident() {
     pause();
     settle();
-    switch (random.below(9)) {
+    switch (random.below(10)) {
       case 0, 1 -> moveVolume();
       case 2 -> acceptOldCopies();
       case 3 -> promoteBothSides();
       case 4 -> new Remounts(sim).withLongerJournal();
       case 5 -> new Remounts(sim).withReport();
-      case 6 -> new Blackout(sim).run();
+      case 6 -> cutPower();
+      case 7 -> declareRollback();
       default -> promoteStaleNode();
     }
     bringBack();
+  }
+
+  /** A loss that no operator has decided stays visible until one confirms it (H2). */
+  private void cutPower() {
+    if (new Blackout(sim).run(random.happens(0.25))) {
+      settle();
+      serve();
+      sim.checks().losses().requireUnconfirmed();
+      sim.require(() -> {
+        sim.watchdog()
+            .decide(
+                (protocol, nowNs) -> protocol.losses().confirm(protocol.view().version(), nowNs));
+        return !sim.watchdog().register().metadata().loss().isUnconfirmed();
+      });
+      sim.reach(Situation.LOSS_CONFIRMED);
+    }
+  }
+
+  /** Nothing else reveals a rollback in place, so the copies may as well be up to date (H2). */
+  private void declareRollback() {
+    if (random.happens(0.7)) {
+      nodes.forEach(SimNode::end);
+      nodes.forEach(node -> returns.add(node::revive));
+    }
+    sim.require(() ->
+        sim.watchdog()
+            .decide((protocol, nowNs) ->
+                protocol.losses().declareRollback(protocol.view().version(), nowNs)));
+    sim.checks().losses().onLoss(Cause.ROLLBACK);
+    sim.reach(Situation.ROLLBACK_DECLARED);
   }
 
   /** Loses whatever the cluster commits during an action. Only one node serves afterwards. */

@@ -166,8 +166,9 @@ final class Guest {
 
   void onHistoryLoss(HistoryLoss loss) {
     Timer before = begin(loss.timestampNs());
-    UnsafeBuffer payload = new UnsafeBuffer(new byte[LossField.payloadLength(loss.epoch())]);
-    LossField.put(payload, 0, loss.epoch());
+    LossField field = new LossField(loss.epoch(), loss.cause());
+    UnsafeBuffer payload = new UnsafeBuffer(new byte[field.payloadLength()]);
+    field.put(payload, 0);
     apply(
         "a loss of history",
         RecordKind.EPOCH_START,

@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.simulator.service;
 
+import io.hotpair.engine.kernel.model.LastLoss;
 import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.lab.simulator.base.Mix;
@@ -304,6 +305,7 @@ public final class SimService implements ReplicatedService {
   public void onHistoryLoss(HistoryLoss loss) {
     time(loss.timestampNs());
     hash = Mix.of(Mix.of(hash, loss.epoch()), loss.lastKeptSequence());
+    hash = Mix.of(hash, LastLoss.codeOf(loss.cause()));
   }
 
   private void forward(Operation operation, long hops) {

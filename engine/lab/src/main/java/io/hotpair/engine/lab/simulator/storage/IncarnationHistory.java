@@ -2,6 +2,7 @@ package io.hotpair.engine.lab.simulator.storage;
 
 import io.hotpair.engine.kernel.node.membership.Durability;
 import java.util.Collection;
+import java.util.List;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -78,6 +79,11 @@ public final class IncarnationHistory {
   /** Returns whether this process is, or was, the given incarnation of its node. */
   public boolean hasBeen(long ofIncarnation) {
     return ofIncarnation == incarnation || maxAppended.containsKey(ofIncarnation);
+  }
+
+  /** Returns the incarnations of all processes but the current one. */
+  public List<Long> earlierIncarnations() {
+    return modes.keySet().stream().filter(each -> each != incarnation).sorted().toList();
   }
 
   /** Returns every directory with which this process has been registered. */

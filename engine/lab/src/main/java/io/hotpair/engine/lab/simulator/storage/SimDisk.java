@@ -65,6 +65,7 @@ public final class SimDisk {
   private long clusterId;
   private long registerId;
   private long ownVersion;
+  private List<Long> complete = List.of();
 
   /** A record and the digest of its content. */
   private record Stored(byte[] bytes, long digest) {}
@@ -101,6 +102,7 @@ public final class SimDisk {
    */
   public void setAside(List<String> besides) {
     resetTo(new EpochTable());
+    complete = List.of();
     skips = SkipTable.NONE;
     torn = null;
     besides.forEach(name -> files.setAside(SimFiles.ROOT.resolve(name)));
@@ -133,6 +135,7 @@ public final class SimDisk {
     clusterId = other.clusterId;
     registerId = other.registerId;
     ownVersion = other.ownVersion;
+    complete = other.complete;
     kept.restoreFrom(other.kept);
     forced = last();
     cut = null;
@@ -215,9 +218,19 @@ public final class SimDisk {
 
   /** Durably stores the cluster id, the register id and the version of the last installed view. */
   public void keep(long cluster, long register, long version) {
+    complete = cluster == clusterId ? complete : List.of();
     clusterId = cluster;
     registerId = register;
     ownVersion = version;
+  }
+
+  /** Durably stores the incarnations of the complete processes (H2). */
+  public void keepComplete(List<Long> incarnations) {
+    complete = incarnations;
+  }
+
+  public List<Long> complete() {
+    return complete;
   }
 
   /** Returns the node's stored copy of the register. */
@@ -415,22 +428,22 @@ public final class SimDisk {
     first = history.lastSequence() + 1;
     before = history;
     corruptAt = 0;
-    force();
-  }
-
-  public void force() {
-    forceRecords();
+    forced = last();
     cut = null;
   }
 
-  /** Fsyncs the records, but not an earlier truncation. */
-  public void forceRecords() {
-    forced = last();
+  public void force() {
+    forceUpTo(last());
+  }
+
+  /** Fsyncs the records up to the given sequence, but not an earlier truncation. */
+  public void forceRecords(long sequence) {
+    forced = Math.max(forced, Math.min(sequence, last()));
   }
 
   /** Fsyncs the records up to the given sequence, and every earlier truncation. */
   public void forceUpTo(long sequence) {
-    forced = Math.max(forced, Math.min(sequence, last()));
+    forceRecords(sequence);
     cut = null;
   }
 

@@ -43,7 +43,12 @@ public final class SimStoredRegister {
 
   /** Returns whether any view has been fsynced. */
   public boolean isAnyForced() {
-    return forced.view().view().version() > 0;
+    return forcedVersion() > 0;
+  }
+
+  /** Returns the version of the view that a power failure would leave. */
+  public long forcedVersion() {
+    return forced.view().view().version();
   }
 
   void losePower() {

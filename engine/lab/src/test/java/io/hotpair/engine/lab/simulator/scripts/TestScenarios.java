@@ -1,5 +1,8 @@
 package io.hotpair.engine.lab.simulator.scripts;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.cluster.SimNode;
@@ -52,5 +55,23 @@ public final class TestScenarios {
     log.corrupt(log.forced(), false);
     standby.revive();
     script.await(() -> script.isMember(standby) && !primary.disk().isCorrupt());
+  }
+
+  /** Each fsync takes five failure-detection timeouts, but less than any progress timeout (D3). */
+  public static void rejoinOnSlowDisks(Scenarios script) {
+    SimRun sim = script.sim;
+    sim.endFalseSuspicions();
+    sim.network().heal();
+    sim.processes().forEach(node -> node.slowDownFsyncs(50_000_000));
+    script.primary.crash(false, 1_000_000);
+    sim.require(() -> !sim.checks().isRedundant() && sim.watchdog().view().members().size() == 1);
+    sim.require(sim.checks()::isRedundant);
+    long version = sim.watchdog().view().version();
+    long committed = script.standby.protocol().committed();
+
+    sim.runFor(1_000_000_000);
+
+    assertEquals(version, sim.watchdog().view().version());
+    assertTrue(script.standby.protocol().committed() > committed);
   }
 }

@@ -1,0 +1,85 @@
+package io.hotpair.engine.internal.duty;
+
+import io.hotpair.transport.socket.TimeSlice;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.IdleStrategy;
+
+/**
+ * Waits for the disk in place of the sequencing thread, which wakes it for each fsync (D3). It is
+ * its own idle strategy.
+ */
+final class FsyncAgent implements Agent, IdleStrategy {
+  /** Bounds what a power failure loses if nothing wakes this thread. */
+  private static final long LONGEST_SLEEP_NS = TimeUnit.SECONDS.toNanos(1);
+
+  private static final long ENDING_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  private final String name;
+  private final Runnable fsync;
+  private final FailureLatch failure;
+  private volatile Thread thread;
+  private volatile boolean isRequested;
+  private volatile long sleepNs = LONGEST_SLEEP_NS;
+
+  /** {@code fsync} must do nothing if all is fsynced. */
+  FsyncAgent(String name, Runnable fsync, FailureLatch failure) {
+    this.name = name;
+    this.fsync = fsync;
+    this.failure = failure;
+  }
+
+  /** Makes another fsync begin, at once or after the current one. Thread-safe. */
+  void wake() {
+    if (!isRequested) {
+      isRequested = true;
+      LockSupport.unpark(thread);
+    }
+  }
+
+  /** Keeps the sleeps short, so that the thread can be closed promptly. Thread-safe. */
+  void expectEnd() {
+    sleepNs = ENDING_SLEEP_NS;
+    wake();
+  }
+
+  @Override
+  public void onStart() {
+    thread = Thread.currentThread();
+    TimeSlice.shorten(); // an fsync sleeps several times, and should not wait for a core after each
+  }
+
+  @Override
+  public int doWork() {
+    failure.check();
+    isRequested = false;
+    fsync.run();
+    return 0;
+  }
+
+  @Override
+  public void idle(int workCount) {
+    idle();
+  }
+
+  @Override
+  public void idle() {
+    long endNs = System.nanoTime() + sleepNs;
+    for (long leftNs = sleepNs;
+        leftNs > 0 && !isRequested && !thread.isInterrupted();
+        leftNs = endNs - System.nanoTime()) {
+      LockSupport.parkNanos(this, leftNs);
+    }
+  }
+
+  @Override
+  public void reset() {
+    // A sleep does not depend on earlier ones.
+  }
+
+  @Override
+  public String roleName() {
+    return name;
+  }
+}

@@ -1,0 +1,47 @@
+package io.hotpair.engine.kernel.node.sessions;
+
+import io.hotpair.engine.kernel.node.ports.PipelineSettings;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The payload of SESSION_OPENED, which all sessions share: the settings that affect a client, and
+ * the history's last loss. Used on the apply thread.
+ */
+final class OpenedPayload {
+  private static final int RULES_OFFSET = 4 * Integer.BYTES;
+  private static final int LOSS_OFFSET = RULES_OFFSET + Integer.BYTES;
+
+  private final UnsafeBuffer bytes = new UnsafeBuffer(new byte[LOSS_OFFSET + 2 * Long.BYTES]);
+  private long survivedLoss;
+
+  OpenedPayload(PipelineSettings settings) {
+    bytes.putInt(Integer.BYTES, settings.configuration().operationMaxLength());
+    bytes.putInt(
+        2 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMillis(settings.sessionTimeoutNs()));
+    bytes.putInt(
+        3 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMicros(settings.waits().secondAnswerNs()));
+  }
+
+  void onRules(int hotpairRules) {
+    bytes.putInt(RULES_OFFSET, hotpairRules);
+  }
+
+  void onLoss(long lossEpoch, long lastKept) {
+    bytes.putLong(LOSS_OFFSET, lossEpoch);
+    bytes.putLong(LOSS_OFFSET + Long.BYTES, lastKept);
+    survivedLoss = lastKept == 0 ? 0 : lossEpoch;
+  }
+
+  /** Returns the epoch of the last loss if any session can be older than that, or else 0. */
+  long survivedLoss() {
+    return survivedLoss;
+  }
+
+  /** Returns the payload with a session's own window. It is valid until the next call. */
+  DirectBuffer withWindow(int window) {
+    bytes.putInt(0, window);
+    return bytes;
+  }
+}
