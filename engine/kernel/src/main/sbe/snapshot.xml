@@ -146,7 +146,7 @@
     <field name="window" id="1" type="int32"/>
   </sbe:message>
 
-  <sbe:message name="LossEpoch" id="17" description="only under Hotpair's rules 11 or later">
+  <sbe:message name="LossEpoch" id="17" description="only under Hotpair's rules 11 or later; after a loss under rules 12, a frame for the previous loss epoch comes first">
     <field name="epoch" id="1" type="int64" description="the last reported loss epoch, or else the epoch in which those rules took effect"/>
   </sbe:message>
 </sbe:messageSchema>

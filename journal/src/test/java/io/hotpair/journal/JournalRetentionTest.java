@@ -9,12 +9,16 @@ import io.hotpair.journal.directory.JournalReader;
 import io.hotpair.journal.directory.SetAside;
 import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.record.RecordWriter;
+import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.segment.ForcedMark;
 import io.hotpair.journal.writer.ChronicleJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -215,6 +219,49 @@ class JournalRetentionTest {
       journal.force();
       journal.forceUpTo(45);
       assertEquals(50, ForcedMark.read(segment));
+    }
+  }
+
+  @Test
+  void shouldCountTheSpaceThatSegmentsUseAndNotDependOnOldOnes(@TempDir Path own)
+      throws IOException {
+    try (ChronicleJournal first =
+        ChronicleJournal.open(
+            new ChronicleJournal.Context()
+                .directory(own)
+                .clusterName("a")
+                .nodeId(0)
+                .segmentMaxRecords(1))) {
+      UnsafeBuffer record = new UnsafeBuffer(new byte[256]);
+      RecordWriter writer = new RecordWriter();
+      for (int sequence = 1; sequence <= 70; sequence++) {
+        int length = writer.encode(record, 0, RecordKind.TIMER, 0, sequence, 0);
+        writer.stamp(1, sequence, 1).seal();
+        first.append(record, 0, length);
+      }
+      first.force();
+      assertTrue(first.usage().getFirst().bytes() < 1 << 20, first.usage().getFirst()::toString);
+    }
+    try (Stream<Path> files = Files.walk(own)) {
+      Files.delete(
+          files
+              .filter(file -> file.toString().endsWith(".cq4"))
+              .sorted()
+              .findFirst()
+              .orElseThrow());
+    }
+
+    try (ChronicleJournal second =
+        ChronicleJournal.open(
+            new ChronicleJournal.Context().directory(own).clusterName("a").nodeId(0))) {
+      assertEquals(70, second.lastSequence());
+      assertThrows(
+          JournalException.class,
+          () -> {
+            try (JournalCursor cursor = second.cursor(1)) {
+              cursor.next();
+            }
+          });
     }
   }
 }

@@ -22,6 +22,7 @@ public final class NativeFile implements AutoCloseable {
 
   private static final int DONT_NEED = 4;
   private static final int MS_SYNC = 4;
+  private static final long FIOQSIZE = 0x5460;
 
   // The length of a struct statvfs in longs, and the indexes of f_files and f_favail.
   private static final int STATVFS_FIELDS = 16;
@@ -60,6 +61,8 @@ public final class NativeFile implements AutoCloseable {
 
   private static native int fcntl(int file, int command, byte[] lock);
 
+  private static native int ioctl(int file, long request, long[] result);
+
   private static native int close(int file);
 
   private static native int statvfs(byte[] path, long[] result);
@@ -85,6 +88,22 @@ public final class NativeFile implements AutoCloseable {
     long[] fields = new long[STATVFS_FIELDS];
     boolean isKnown = IS_SUPPORTED && statvfs(nameOf(path), fields) == 0 && fields[INODES] > 0;
     return isKnown ? fields[AVAILABLE_INODES] : -1;
+  }
+
+  /**
+   * Returns the disk space of a sparse file that has been fsynced, or its length if that is less or
+   * the space is unknown. A missing file has 0.
+   */
+  public static long allocatedBytes(Path path) {
+    long length = path.toFile().length();
+    int descriptor = IS_SUPPORTED ? open(nameOf(path), CLOSE_ON_EXEC) : -1;
+    if (descriptor < 0) {
+      return length;
+    }
+    long[] bytes = new long[1];
+    boolean isKnown = ioctl(descriptor, FIOQSIZE, bytes) == 0 && bytes[0] > 0;
+    close(descriptor);
+    return isKnown ? Math.min(length, bytes[0]) : length;
   }
 
   /** Opens an existing file. */

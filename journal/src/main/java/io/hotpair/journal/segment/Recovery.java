@@ -5,15 +5,19 @@ import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.record.RecordCheck;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Determines the contents of a journal directory after a shutdown or a crash, without modifying the
  * directory. Recovery verifies every record that is not known to be fsynced. For the fsynced
- * records, it checks that the last record of each segment exists.
+ * records, it checks that the last record of each recent segment exists.
  */
 public final class Recovery {
   /** A segment with fewer fsynced records than this is verified in full, because that is fast. */
   private static final int FEW = 1 << 16;
+
+  /** Checking all of a long history would slow each start. A cursor finds any damage there. */
+  private static final int FSYNCED_SEGMENTS_TO_CHECK = 64;
 
   private final SegmentMap segments;
   private EpochTable epochs = new EpochTable();
@@ -34,7 +38,7 @@ public final class Recovery {
   public static Recovery of(SegmentStore store, SegmentMap segments) throws IOException {
     Recovery recovery = new Recovery(segments);
     recovery.forced = lastForced(store, segments);
-    for (SegmentId segment : recovery.segments.effective()) {
+    for (SegmentId segment : recovery.recent()) {
       if (!recovery.checkSegment(store.path(segment), segment)) {
         break;
       }
@@ -45,7 +49,10 @@ public final class Recovery {
   /** Returns the last record that is known to be fsynced. All earlier records are fsynced too. */
   static long lastForced(SegmentStore store, SegmentMap segments) throws IOException {
     long last = 0;
-    for (SegmentId segment : segments.effective()) {
+    for (SegmentId segment : segments.effective().reversed()) {
+      if (segments.end(segment) <= last) {
+        break;
+      }
       last = Math.max(last, Math.min(ForcedMark.read(store.path(segment)), segments.end(segment)));
     }
     return last;
@@ -134,6 +141,13 @@ public final class Recovery {
 
   public SegmentMap segments() {
     return segments;
+  }
+
+  /** Returns the segments that were checked, which include all that may lack an fsync. */
+  public List<SegmentId> recent() {
+    List<SegmentId> all = segments.effective();
+    int fsynced = segments.segmentsUpTo(forced).size();
+    return all.subList(Math.max(0, fsynced - FSYNCED_SEGMENTS_TO_CHECK), all.size());
   }
 
   /** Returns the epochs of all records that were found. */

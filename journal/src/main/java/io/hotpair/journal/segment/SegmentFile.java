@@ -27,6 +27,9 @@ public final class SegmentFile implements AutoCloseable {
   private long forcedTo = -1;
   private boolean isClosed;
 
+  /** Whether an unchecked exception has ended an fsync, whose part no later tail includes. */
+  private boolean isTailSkipped;
+
   /** The part of the file that has been appended since the last fsync. */
   interface Tail {
     /** Fsyncs only that part, or returns false if the caller must fsync the whole file. */
@@ -74,8 +77,13 @@ public final class SegmentFile implements AutoCloseable {
     try {
       if (file == null) {
         channel.force(false);
-      } else if (!tail.tryForce()) {
-        file.force();
+      } else {
+        boolean wasTailSkipped = isTailSkipped;
+        isTailSkipped = true;
+        if (!tail.tryForce() || wasTailSkipped) {
+          file.force();
+        }
+        isTailSkipped = false;
       }
     } catch (IOException e) {
       throw errors.onError(e);

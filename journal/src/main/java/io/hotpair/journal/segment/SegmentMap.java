@@ -3,6 +3,7 @@ package io.hotpair.journal.segment;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Maps sequence numbers to segments. A segment holds the records from its first sequence number
@@ -23,34 +24,55 @@ public final class SegmentMap {
     for (SegmentId segment : descending) {
       if (!isBaseFound && segment.firstSequence() < bound) {
         bound = segment.firstSequence();
-        kept.add(0, segment);
+        kept.add(segment);
       } else {
-        superseded.add(0, segment);
+        superseded.add(segment);
       }
       isBaseFound |= segment.isBase();
     }
-    effective = List.copyOf(kept);
+    effective = List.copyOf(kept.reversed());
     lastOrdinal = descending.isEmpty() ? 0 : descending.get(0).ordinal();
+  }
+
+  private SegmentMap(List<SegmentId> effective, long lastOrdinal) {
+    this.effective = effective;
+    this.lastOrdinal = lastOrdinal;
   }
 
   /** Returns a copy with one more segment, and without the segments that are then superseded. */
   public SegmentMap with(SegmentId segment) {
     assert segment.ordinal() > lastOrdinal : "a new segment wins wherever it overlaps another";
-    List<SegmentId> segments = new ArrayList<>(effective);
+    int kept = segment.isBase() ? 0 : countBeginningUpTo(segment.firstSequence() - 1);
+    List<SegmentId> segments = new ArrayList<>(effective.subList(0, kept));
     segments.add(segment);
-    return new SegmentMap(new SegmentMap(segments).effective);
+    return new SegmentMap(List.copyOf(segments), segment.ordinal());
+  }
+
+  /** Returns how many segments begin at or before a record. A long history has thousands. */
+  private int countBeginningUpTo(long sequence) {
+    int low = 0;
+    int high = effective.size();
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (effective.get(middle).firstSequence() <= sequence) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
   }
 
   /** Returns a copy without the given segments. */
   public SegmentMap without(List<SegmentId> segments) {
     List<SegmentId> left = new ArrayList<>(effective);
-    left.removeAll(segments);
+    left.removeAll(Set.copyOf(segments));
     return new SegmentMap(left);
   }
 
   /** Returns the oldest segments that contain no record after the given sequence number. */
   public List<SegmentId> segmentsUpTo(long sequence) {
-    return effective.stream().filter(segment -> end(segment) <= sequence).toList();
+    return effective.stream().takeWhile(segment -> end(segment) <= sequence).toList();
   }
 
   public boolean isEmpty() {
@@ -68,7 +90,7 @@ public final class SegmentMap {
    * segment first would revive older segments.
    */
   public List<SegmentId> superseded() {
-    return List.copyOf(superseded);
+    return List.copyOf(superseded.reversed());
   }
 
   public SegmentId last() {
@@ -85,12 +107,8 @@ public final class SegmentMap {
 
   /** Returns the segment that holds a record, or null if the record precedes the first segment. */
   public SegmentId holding(long sequence) {
-    for (int i = effective.size() - 1; i >= 0; i--) {
-      if (effective.get(i).firstSequence() <= sequence) {
-        return effective.get(i);
-      }
-    }
-    return null;
+    int count = countBeginningUpTo(sequence);
+    return count == 0 ? null : effective.get(count - 1);
   }
 
   /**
@@ -98,8 +116,9 @@ public final class SegmentMap {
    * segment.
    */
   public long end(SegmentId segment) {
-    int index = effective.indexOf(segment);
-    assert index >= 0 : "only an effective segment of this map has an end";
+    int index = countBeginningUpTo(segment.firstSequence()) - 1;
+    assert index >= 0 && effective.get(index).equals(segment)
+        : "only an effective segment of this map has an end";
     return index == effective.size() - 1
         ? Long.MAX_VALUE
         : effective.get(index + 1).firstSequence() - 1;

@@ -2,6 +2,7 @@ package io.hotpair.journal.writer;
 
 import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.disk.FreeSpace;
+import io.hotpair.journal.disk.NativeFile;
 import io.hotpair.journal.disk.SystemError;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.segment.ForcedMark;
@@ -17,6 +18,7 @@ import io.hotpair.journal.segment.WriteErrors;
 import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,6 +33,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
@@ -56,7 +59,10 @@ public final class WritableSegments implements AutoCloseable {
   private final AtomicReference<List<Unforced>> unforced = new AtomicReference<>(List.of());
   private final Queue<AutoCloseable> left = new ConcurrentLinkedQueue<>();
 
-  /** The sizes of the segments that no longer grow. A long history has thousands. */
+  /**
+   * The disk space of the segments that no longer grow. A long history has thousands, and each
+   * launch adds one that is mostly a hole.
+   */
   private final Map<SegmentId, Long> settledBytes = new ConcurrentHashMap<>();
 
   private final ReentrantLock removal = new ReentrantLock();
@@ -93,9 +99,9 @@ public final class WritableSegments implements AutoCloseable {
   }
 
   /** Fsyncs the existing segments that are not known to be fsynced, when the journal is opened. */
-  void forceFound(long lastSequence) throws IOException {
+  void forceFound(List<SegmentId> recent, long lastSequence) throws IOException {
     assert appender() == null : "the found records are fsynced before a segment follows them";
-    for (SegmentId segment : map.get().effective()) {
+    for (SegmentId segment : recent) {
       long end = Math.min(map.get().end(segment), lastSequence);
       Path path = store.path(segment);
       if (segment.firstSequence() <= end && ForcedMark.read(path) < end) {
@@ -238,11 +244,16 @@ public final class WritableSegments implements AutoCloseable {
   /** Returns the segments and their sizes, oldest first. Thread-safe. */
   List<SegmentUsage> usage(long lastSequence) {
     SegmentMap now = map.get();
+    List<Unforced> open = unforced.get();
     List<SegmentUsage> usage = new ArrayList<>();
     for (SegmentId segment : now.effective()) {
-      boolean isSettled = segment.ordinal() < now.lastOrdinal() - 1;
+      boolean isSettled =
+          !segment.equals(now.last())
+              && open.stream().noneMatch(it -> it.segment().equals(segment));
       long bytes =
-          isSettled ? settledBytes.computeIfAbsent(segment, this::measure) : measure(segment);
+          isSettled
+              ? settledBytes.computeIfAbsent(segment, id -> measure(id, NativeFile::allocatedBytes))
+              : measure(segment, file -> file.toFile().length());
       long last = segment.equals(now.last()) ? lastSequence : now.end(segment);
       usage.add(new SegmentUsage(segment.firstSequence(), last, bytes));
     }
@@ -252,9 +263,9 @@ public final class WritableSegments implements AutoCloseable {
   }
 
   /** Returns 0 if a truncation or a cleaner has just removed the segment. */
-  private long measure(SegmentId segment) {
+  private long measure(SegmentId segment, ToLongFunction<Path> size) {
     File[] files = store.path(segment).toFile().listFiles();
-    return files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
+    return files == null ? 0 : Arrays.stream(files).map(File::toPath).mapToLong(size).sum();
   }
 
   /** Closes old appenders, and the tailers that cursors have released. */
@@ -406,6 +417,9 @@ public final class WritableSegments implements AutoCloseable {
       // corruption.
       if (map.get() == now && tryForce(now, sequence)) {
         return;
+      }
+      if (Thread.currentThread().isInterrupted()) {
+        throw new InterruptedIOException("interrupted while the journal was changing segments");
       }
       Thread.yield(); // the owner thread is changing segments, and may need this core
     }

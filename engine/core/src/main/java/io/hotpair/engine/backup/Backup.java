@@ -99,7 +99,7 @@ public final class Backup implements AutoCloseable {
         }
       }
       results.forEach(listener::onCompleted);
-      results.forEach(Backup::requireNoGap);
+      clusters.forEach(ClusterBackup::requireNoNewGap);
       return results;
     } catch (Throttle.CancelledException e) {
       throw BackupException.retriable(
@@ -139,18 +139,6 @@ public final class Backup implements AutoCloseable {
   }
 
   /**
-   * The listener has been warned of each gap, but a scheduler or a supervisor sees only failures.
-   */
-  private static void requireNoGap(BackupResult result) {
-    if (!result.missedRecords().isEmpty() || !result.missedOutputs().isEmpty()) {
-      throw BackupException.refusal(
-          "The backup %s has a new gap, which can NEVER be restored. It is otherwise complete, up to"
-              + " sequence %d, and the next run continues it. Back up more often, or give the node more disk space.",
-          result.directory(), result.lastSequence());
-    }
-  }
-
-  /**
    * Runs the backup repeatedly until {@link #stop} is called. A {@linkplain
    * BackupException#isRetriable retriable} failure, such as a node that is down, goes to {@link
    * BackupListener#onWarning}, and the next run tries again.
@@ -171,9 +159,7 @@ public final class Backup implements AutoCloseable {
 
   private void runOrWarn(ClusterBackup cluster) {
     try {
-      BackupResult result = cluster.run(true);
-      listener.onCompleted(result);
-      requireNoGap(result);
+      listener.onCompleted(cluster.run(true));
     } catch (Throttle.CancelledException e) {
       // The loop ends at its next wait.
     } catch (BackupException e) {
@@ -182,6 +168,7 @@ public final class Backup implements AutoCloseable {
       }
       listener.onWarning(e);
     }
+    cluster.requireNoNewGap();
   }
 
   /**

@@ -49,6 +49,7 @@ final class ClusterBackup implements AutoCloseable {
   private final BooleanSupplier isStopped;
   private final BackupStore store;
   private final CorruptSnapshots corruptSnapshots;
+  private boolean hasNewGap;
 
   ClusterBackup(BackupContext context, Settings settings, Path target, BooleanSupplier isStopped) {
     this.context = context;
@@ -133,8 +134,8 @@ final class ClusterBackup implements AutoCloseable {
     }
     throw BackupException.retriable(
         "The node prunes its journal faster than the backup copies it, or has no snapshot that is"
-            + " intact and that the journal continues. The backup is valid, but not current. Raise --rate or"
-            + " hotpair.snapshot.keep, or back up the other node.",
+            + " intact and that the journal continues. The backup is valid, but not current. Raise --rate, let"
+            + " the node keep more history, or back up the other node.",
         null);
   }
 
@@ -249,12 +250,25 @@ final class ClusterBackup implements AutoCloseable {
       warnOfGap(
           "outputs "
               + gap
-              + " before they were copied. Back up more often, or raise"
-              + " hotpair.output.log.bytes.");
+              + " before they were copied. Back up more often, give the node more disk space, or raise any limit that you have set for its outputs.");
+    }
+  }
+
+  /**
+   * Throws once if a run has stored a gap, however that run has ended. The listener has been warned
+   * of the gap, but a scheduler or a supervisor sees only failures.
+   */
+  void requireNoNewGap() {
+    if (hasNewGap) {
+      hasNewGap = false;
+      throw BackupException.refusal(
+          "The backup %s has a new gap, which can NEVER be restored. The rest of it is valid, and the next run continues it. Back up more often, or give the node more disk space.",
+          store.directory());
     }
   }
 
   private void warnOfGap(String pruned) {
+    hasNewGap = true;
     context.listener.onWarning(
         BackupException.retriable("The backup has a gap: the node had pruned " + pruned, null));
   }

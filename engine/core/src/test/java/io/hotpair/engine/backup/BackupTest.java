@@ -257,9 +257,9 @@ class BackupTest extends BackupFixture {
           }
         };
 
-    BackupResult result = FakeNode.run(context);
+    assertRefused("has a new gap", () -> FakeNode.run(context));
 
-    assertEquals(ranges(1, 20, 90, 90), result.restorable());
+    assertEquals(ranges(1, 20, 90, 90), Backup.restorable(backup));
     assertRestores(90, from(backup));
     assertRestores(20, from(backup).toSequence(20));
   }
@@ -406,6 +406,28 @@ class BackupTest extends BackupFixture {
     }
 
     assertEquals(List.of("up to 3", "No node", "up to 20"), events);
+  }
+
+  @Test
+  void shouldStopFollowingAtAGapEvenIfItsRunWouldBeRetried() {
+    node.runTo(10).backUp(backup);
+    node.runTo(65).snapshotAndPrune().runTo(105);
+    List<String> warnings = new ArrayList<>();
+    BackupContext context = warningInto(warnings);
+    context.diskHook =
+        path -> {
+          if (node.applied() == 105) {
+            node.runTo(150).snapshotAndPrune();
+          } else if (Backup.restorable(backup).size() > 1) {
+            throw new IOException("No space left on device");
+          }
+        };
+
+    try (Backup following = Backup.open(context)) {
+      BackupException e =
+          assertThrows(BackupException.class, () -> following.follow(Duration.ofNanos(1)));
+      assertTrue(e.getMessage().contains("has a new gap"), e::getMessage);
+    }
   }
 
   @Test

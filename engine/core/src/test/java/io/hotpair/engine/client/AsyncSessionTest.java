@@ -372,24 +372,25 @@ class AsyncSessionTest {
 
   @ParameterizedTest
   @CsvSource({
-    "1, 5, 0, OPEN", // the same history
-    "1, 9, 20, OPEN",
-    "1, 9, 19, FAILED",
-    "2, 5, 0, FAILED", // a new cluster
-    "1, 0, 0, OPEN" // a node of release 0.5.0
+    "1, 5, 0, 0, OPEN", // the same history
+    "1, 9, 5, 20, OPEN",
+    "1, 9, 5, 19, FAILED",
+    "1, 9, 7, 30, FAILED", // two losses
+    "2, 5, 0, 0, FAILED", // a new cluster
+    "1, 0, 0, 0, OPEN" // a node of release 0.5.0
   })
   void shouldNotContinueBehindWhatAnEarlierSessionHasSeen(
-      long clusterId, long lossEpoch, long lastKept, State state) {
+      long clusterId, long lossEpoch, long previous, long lastKept, State state) {
     startAnonymous();
-    connection.history = new SeenHistory(1, 5, 0, 20);
+    connection.history = new SeenHistory(1, 5, 0, 0, 20);
     reconnect();
-    connection.history = new SeenHistory(1, 5, 0, 0);
+    connection.history = new SeenHistory(1, 5, 0, 0, 0);
     connection.open();
     run();
     reconnect();
     var _ = submit("a", LONG_S);
 
-    connection.history = new SeenHistory(clusterId, lossEpoch, lastKept, 0);
+    connection.history = new SeenHistory(clusterId, lossEpoch, previous, lastKept, 0);
     connection.open();
     run();
 

@@ -10,8 +10,10 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.SettingsException;
 import io.hotpair.samples.TallyService;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,6 +78,31 @@ class DrivenReplicaTest {
             "this replica runs its own threads",
             assertFails(IllegalStateException.class, own::doWork));
       }
+    }
+  }
+
+  @Test
+  void shouldFailIfItsFsyncThreadIsInterrupted() {
+    List<Thread> made = new CopyOnWriteArrayList<>();
+    try (PairHarness pair = new PairHarness(directory, TallyService::new)) {
+      pair.launch(
+          0,
+          new ReplicaContext()
+              .settings(pair.settings(0))
+              .threadFactory(task -> {
+                Thread thread = new Thread(task);
+                made.add(thread);
+                return thread;
+              }));
+
+      made.stream()
+          .filter(thread -> thread.getName().equals("hotpair-fsync"))
+          .findFirst()
+          .orElseThrow()
+          .interrupt();
+
+      await("the replica fails", () -> pair.failure(0) != null);
+      assertTrue(pair.failure(0).getMessage().contains("hotpair-fsync was interrupted"));
     }
   }
 }

@@ -78,6 +78,18 @@ final class FsyncAgent implements Agent, IdleStrategy {
     // A sleep does not depend on earlier ones.
   }
 
+  /** Without this thread, the node would silently stop committing or fsyncing. */
+  @Override
+  public void onClose() {
+    if (sleepNs != ENDING_SLEEP_NS) {
+      failure.fail(
+          new IllegalStateException(
+              "The thread "
+                  + name
+                  + " was interrupted, so this replica has stopped. Restart it, and stop a replica only with close()."));
+    }
+  }
+
   @Override
   public String roleName() {
     return name;

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.duty;
 
 import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.adapter.Registration;
 import io.hotpair.engine.internal.counters.NodeCounters;
@@ -47,6 +48,7 @@ public final class NodeMonitor {
   private final Upkeep upkeep;
   private final Activity activity;
   private final RepairTrigger repair;
+  private final Notices allNotices;
   private final RoleNotices notices;
   private final JoinNotices joinNotices;
   private final SlowJoinerNotice slowJoiners;
@@ -54,6 +56,7 @@ public final class NodeMonitor {
   private long lastDutyNs = System.nanoTime();
   private long resumedNs = lastDutyNs;
   private long lastApplied;
+  private boolean wasDiskHung;
 
   public NodeMonitor(
       ReplicaPlan plan,
@@ -68,6 +71,7 @@ public final class NodeMonitor {
     this.clocks = clocks;
     this.counters = counters;
     this.upkeep = upkeep;
+    allNotices = plan.log().notices();
     lossNotice = new LossNotice(plan.log().notices());
     joinNotices = new JoinNotices(plan.log().notices());
     slowJoiners =
@@ -129,6 +133,7 @@ public final class NodeMonitor {
           node.applied(),
           nowNs);
     }
+    watchDisk();
     lossNotice.update(node.keptRegister().kept().loss());
     watchJoin(protocol, nowNs);
     slowJoiners.onDuty(protocol, nowNs);
@@ -140,6 +145,16 @@ public final class NodeMonitor {
       counters.timeAhead(aheadNs);
       timeAhead.onLead(aheadNs);
     }
+  }
+
+  private void watchDisk() {
+    if (node.isDiskHung() && !wasDiskHung) {
+      allNotices.report(
+          NoticeCode.DISK_STALLED,
+          "fsyncTimeout",
+          "An fsync has taken longer than hotpair.progress.timeout.ms, so this node has stopped its heartbeats meanwhile. Check the disk, or raise that timeout.");
+    }
+    wasDiskHung = node.isDiskHung();
   }
 
   private void watchJoin(ReplicaProtocol protocol, long nowNs) {

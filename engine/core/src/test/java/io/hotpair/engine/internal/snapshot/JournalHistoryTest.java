@@ -13,10 +13,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The journal's segments end at the records 20, 40 and so on, and have the same size. */
+/** The journal's segments end at the records 20, 40 and so on. */
 class JournalHistoryTest {
   private PublishingNode node;
-  private long segmentBytes;
+  private List<SegmentUsage> segments;
   private long spareBytes = Long.MAX_VALUE;
   private long heldFrom = Long.MAX_VALUE;
 
@@ -24,8 +24,8 @@ class JournalHistoryTest {
   void open(@TempDir Path directory) {
     node = new PublishingNode(directory.resolve("node"));
     LongStream.of(10, 25, 30, 45, 65, 70, 85, 90).forEach(node::snapshot);
-    segmentBytes =
-        node.journal().usage().stream().mapToLong(SegmentUsage::bytes).max().orElseThrow();
+    node.journal().force();
+    segments = node.journal().usage();
   }
 
   @AfterEach
@@ -44,6 +44,10 @@ class JournalHistoryTest {
     retention.run();
   }
 
+  private long bytesFrom(int segment) {
+    return segments.stream().skip(segment).mapToLong(SegmentUsage::bytes).sum();
+  }
+
   @Test
   void shouldKeepAllRecordsAndOneSnapshotPerSegmentWhileThereIsRoom() {
     run(1);
@@ -54,7 +58,7 @@ class JournalHistoryTest {
 
   @Test
   void shouldDeleteOnlyTheOldestWhenRoomIsShort() {
-    spareBytes = 9 * segmentBytes / 2;
+    spareBytes = bytesFrom(2) + segments.get(1).bytes() - 1;
 
     run(1);
 
@@ -76,7 +80,7 @@ class JournalHistoryTest {
   void shouldKeepTheMinimumOnAFullDisk() {
     spareBytes = 0;
 
-    run(5 * segmentBytes / 2);
+    run(bytesFrom(3));
 
     assertEquals(61, node.journal().firstSequence());
   }

@@ -124,7 +124,7 @@ class OutputRetentionTest {
 
   @Test
   void shouldKeepWhatALinkNeedsAndThenCatchUpInOneRun() {
-    for (int i = 0; i < 56; i++) {
+    for (int i = 0; i < 72; i++) {
       append(64 << 10, 1);
     }
     assertEquals(1, log.firstSequence());

@@ -9,26 +9,33 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lossEpoch the epoch of the history's last loss, or 0 if a node of release 0.5.0 has opened
  *     the session.
- * @param lastKept the last record that has survived that loss.
+ * @param previousEpoch the loss epoch before that loss, or 0 if it is unknown.
+ * @param lastKept the last record that has survived the last loss.
  * @param lastSeen the latest record whose effect the client has seen.
  */
-public record SeenHistory(long clusterId, long lossEpoch, long lastKept, long lastSeen) {
-  public static final SeenHistory NONE = new SeenHistory(0, 0, 0, 0);
+public record SeenHistory(
+    long clusterId, long lossEpoch, long previousEpoch, long lastKept, long lastSeen) {
+  public static final SeenHistory NONE = new SeenHistory(0, 0, 0, 0, 0);
 
   /** Returns why this history does not continue an earlier one, or null if it does. */
   public @Nullable String lossOf(SeenHistory earlier) {
     boolean isKnown = lossEpoch != 0 && earlier.lossEpoch != 0;
     boolean isSame = clusterId == earlier.clusterId && lossEpoch == earlier.lossEpoch;
-    return !isKnown || isSame || earlier.lastSeen <= lastKept
+    if (!isKnown || isSame || earlier.lastSeen == 0) {
+      return null;
+    }
+    String seen = ", but this client has seen record " + earlier.lastSeen;
+    if (earlier.lastSeen > lastKept) {
+      return "the cluster has LOST the records after " + lastKept + seen;
+    }
+    return previousEpoch == 0 || previousEpoch == earlier.lossEpoch
         ? null
-        : "the cluster has LOST the records after "
-            + lastKept
-            + ", but this client has seen record "
-            + earlier.lastSeen;
+        : "the cluster may have LOST records several times meanwhile" + seen;
   }
 
   /** Returns a copy that has seen at least the given record. */
   public SeenHistory upTo(long sequence) {
-    return new SeenHistory(clusterId, lossEpoch, lastKept, Math.max(lastSeen, sequence));
+    return new SeenHistory(
+        clusterId, lossEpoch, previousEpoch, lastKept, Math.max(lastSeen, sequence));
   }
 }

@@ -38,12 +38,15 @@ final class DiskWatch {
     this.timeoutNs = timeoutNs;
   }
 
-  void onTick(long nowNs) {
+  /** Returns whether a hang has just begun. */
+  boolean onTick(long nowNs) {
+    boolean wasHung = isHung;
     boolean isSameFsync = position.fsynced() == fsynced;
     fsynced = position.fsynced();
     long journalNs =
         forJournal.elapsedNs(isSameFsync && position.durable() < journal.lastSequence(), nowNs);
     isHung = Math.max(journalNs, forView.elapsedNs(views.isAwaitingFsync(), nowNs)) > timeoutNs;
+    return isHung && !wasHung;
   }
 
   /** Returns whether the node has waited for one fsync for longer than the timeout. */

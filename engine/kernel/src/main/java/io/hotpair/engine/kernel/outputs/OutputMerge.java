@@ -281,8 +281,7 @@ public final class OutputMerge {
               + from
               + " to "
               + (first - 1)
-              + " are gone: all nodes have deleted them (hotpair.output.log.bytes,"
-              + " hotpair.output.log.hours). To continue"
+              + " are gone: all nodes have deleted them, for lack of disk space or because of a retention setting. To continue"
               + " without them, resume after output "
               + (first - 1));
     }

@@ -46,8 +46,11 @@ public interface AnswerOutput {
   /** Called when a version of Hotpair's rules takes effect. */
   default void onRules(int hotpairRules) {}
 
-  /** Called when the {@link LossEpoch} changes, with the last record before that loss. */
-  default void onLossEpoch(long lossEpoch, long lastKept) {}
+  /**
+   * Called when the {@link LossEpoch} changes, with its former value or 0, and the last record
+   * before that loss.
+   */
+  default void onLossEpoch(long lossEpoch, long previous, long lastKept) {}
 
   /** Called when a session was closed. */
   default void onClosed(Session session) {}

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 public final class LossEpoch {
   private volatile long applied;
 
+  /** The loss epoch before the last loss, or 0 if the rules of that loss did not keep it. */
+  private long previous;
+
   /** The epoch of the last record that could have reported a loss. */
   private volatile long checkedUpTo;
 
@@ -88,7 +91,16 @@ public final class LossEpoch {
     return applied;
   }
 
+  public long previous() {
+    return previous;
+  }
+
+  void previous(long epoch) {
+    previous = epoch;
+  }
+
   void restore(long value) {
+    previous = 0;
     checkedUpTo = 0;
     applied = value;
   }

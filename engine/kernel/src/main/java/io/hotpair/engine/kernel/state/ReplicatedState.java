@@ -389,7 +389,9 @@ public final class ReplicatedState implements ServiceContext {
       long before = lossEpoch.applied();
       lossEpoch.onRecord(epoch, loss.epoch());
       if (lossEpoch.applied() != before) {
-        output.onLossEpoch(lossEpoch.applied(), loss.isPresent() ? lastKept : 0);
+        lossEpoch.previous(RulesFeature.LOSSES_HAVE_CAUSES.isIn(rules) ? before : 0);
+        output.onLossEpoch(
+            lossEpoch.applied(), lossEpoch.previous(), loss.isPresent() ? lastKept : 0);
       }
     }
     if (loss.isPresent()) {
@@ -521,7 +523,7 @@ public final class ReplicatedState implements ServiceContext {
    */
   public void writeSnapshot(SnapshotOutput out) {
     new StateSnapshotWriter(out, capacities.get(Capacity.SNAPSHOT_IDS_PER_FRAME))
-        .write(sessions, names, timers, digest, closed, outputs, rules, lossEpoch.applied());
+        .write(sessions, names, timers, digest, closed, outputs, rules, lossEpoch);
     service.writeSnapshot(out);
   }
 
@@ -539,6 +541,7 @@ public final class ReplicatedState implements ServiceContext {
             sessions, names, timers, digest, closed, outputs, window, cacheMemory);
     useRules(reader.read(snapshot));
     lossEpoch.restore(reader.lossEpoch());
+    lossEpoch.previous(reader.previousLossEpoch());
     calls.readSnapshot(snapshot);
   }
 

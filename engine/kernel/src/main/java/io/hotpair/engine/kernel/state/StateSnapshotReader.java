@@ -56,6 +56,7 @@ final class StateSnapshotReader {
   private final Limit cacheBytes = Capacities.PRODUCTION.get(Capacity.REPLY_CACHE_BYTES);
   private Session session;
   private int repliesLeft;
+  private long previousLoss;
   private long lastLoss;
 
   /** The window of the next session or name. */
@@ -276,12 +277,17 @@ final class StateSnapshotReader {
   }
 
   private void onLossEpoch(DirectBuffer buffer, int body) {
+    previousLoss = lastLoss;
     lastLoss = lossEpoch.wrap(buffer, body, header.blockLength(), header.version()).epoch();
   }
 
   /** Returns the snapshot's {@link LossEpoch}, or 0 if it has none. */
   long lossEpoch() {
     return lastLoss;
+  }
+
+  long previousLossEpoch() {
+    return previousLoss;
   }
 
   private void onEnd(DirectBuffer buffer, int body) {

@@ -74,7 +74,7 @@ final class StateSnapshotWriter {
       ClosedSessions closed,
       OutputStreams streams,
       RuleVersions rules,
-      long lastLoss) {
+      LossEpoch loss) {
     hasWindows = RulesFeature.SESSIONS_KEEP_THEIR_WINDOW.isIn(rules);
     List<Session> sorted =
         sessions.values().stream().sorted(Comparator.comparingLong(Session::id)).toList();
@@ -93,9 +93,11 @@ final class StateSnapshotWriter {
     if (streams != null) {
       outputStreams(streams);
     }
-    if (lastLoss != 0) {
-      lossEpoch.wrapAndApplyHeader(frame, 0, header).epoch(lastLoss);
-      output.frame(frame, 0, lossEpoch.limit());
+    for (long epoch : new long[] {loss.previous(), loss.applied()}) {
+      if (epoch != 0) {
+        lossEpoch.wrapAndApplyHeader(frame, 0, header).epoch(epoch);
+        output.frame(frame, 0, lossEpoch.limit());
+      }
     }
     stateEnd
         .wrapAndApplyHeader(frame, 0, header)

@@ -41,6 +41,9 @@ public final class LossActions {
             ? "The cluster is serving already, so the service learns of the loss only now, and takes all"
                 + " records so far as kept. Check what clients have sent since the restart."
             : "The service learns of the loss before the first operation. Start the nodes afterwards.";
+    if (register.metadata().loss().isUnconfirmed()) {
+      effect += " This also confirms the power failure that LOSS_UNCONFIRMED reports.";
+    }
     return "All operations that were committed after the directories were copied are LOST. "
         + effect;
   }

@@ -57,14 +57,25 @@ public final class Probation {
             && primarySilentNs / 2 <= stallLengthNs;
     boolean isRelapse = wasMember && !isMember && !isExcused;
     wasMember = isMember;
-    if (isRelapse || (relapses > 0 && nowNs - changedNs >= limits.longestNs())) {
-      relapses = isRelapse ? Math.min(MAX_RELAPSES, relapses + 1) : relapses - 1;
+    if (isRelapse) {
+      onRelapse(nowNs);
+    } else if (relapses > 0 && nowNs - changedNs >= limits.longestNs()) {
+      relapses--;
       changedNs = nowNs;
     }
     return isRelapse && relapses > 1;
   }
 
-  /** Notes that a removal now is no relapse: the site is inactive (X1), or the disk hangs (D3). */
+  /**
+   * Lengthens the probation. A disk that hangs counts even outside the view, because it would hold
+   * up commits during each admission (D3).
+   */
+  public void onRelapse(long nowNs) {
+    relapses = Math.min(MAX_RELAPSES, relapses + 1);
+    changedNs = nowNs;
+  }
+
+  /** Notes that no link causes a removal now: the site is inactive (X1), or the disk hangs (D3). */
   public void excuse() {
     wasMember = false;
   }

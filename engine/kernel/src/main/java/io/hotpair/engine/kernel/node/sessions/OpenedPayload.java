@@ -13,7 +13,7 @@ final class OpenedPayload {
   private static final int RULES_OFFSET = 4 * Integer.BYTES;
   private static final int LOSS_OFFSET = RULES_OFFSET + Integer.BYTES;
 
-  private final UnsafeBuffer bytes = new UnsafeBuffer(new byte[LOSS_OFFSET + 2 * Long.BYTES]);
+  private final UnsafeBuffer bytes = new UnsafeBuffer(new byte[LOSS_OFFSET + 3 * Long.BYTES]);
   private long survivedLoss;
 
   OpenedPayload(PipelineSettings settings) {
@@ -28,9 +28,10 @@ final class OpenedPayload {
     bytes.putInt(RULES_OFFSET, hotpairRules);
   }
 
-  void onLoss(long lossEpoch, long lastKept) {
+  void onLoss(long lossEpoch, long previous, long lastKept) {
     bytes.putLong(LOSS_OFFSET, lossEpoch);
     bytes.putLong(LOSS_OFFSET + Long.BYTES, lastKept);
+    bytes.putLong(LOSS_OFFSET + 2 * Long.BYTES, previous);
     survivedLoss = lastKept == 0 ? 0 : lossEpoch;
   }
 

@@ -88,7 +88,7 @@ class EgressTest {
     sharedRole.set(NodeRole.HOT, 0, true, true);
     egress.onOpened(sessions.get(0));
     assertEquals(List.of("SESSION_OPENED 1.0"), sent);
-    assertEquals(List.of(WINDOW, 2048, 30_000, 10_000, 6, 0, 0, 0, 0), told);
+    assertEquals(List.of(WINDOW, 2048, 30_000, 10_000, 6, 0, 0, 0, 0, 0, 0), told);
   }
 
   @Test
@@ -96,12 +96,12 @@ class EgressTest {
     sharedRole.set(NodeRole.HOT, 0, true, true);
     answer(0, 1);
 
-    egress.onLossEpoch(9, 40);
+    egress.onLossEpoch(9, 3, 40);
     answer(0, 2);
     answer(0, 3);
 
     assertEquals(List.of("OK 1.1", "SESSION_OPENED 1.0", "OK 1.2", "OK 1.3"), sent);
-    assertEquals(List.of(9, 0, 40, 0), told.subList(5, 9));
+    assertEquals(List.of(9, 0, 40, 0, 3, 0), told.subList(5, 11));
   }
 
   @Test
