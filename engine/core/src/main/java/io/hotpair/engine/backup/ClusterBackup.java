@@ -42,6 +42,8 @@ final class ClusterBackup implements AutoCloseable {
    */
   private static final int MAX_INCREMENTS = 5;
 
+  private static final int HURRIED_INCREMENTS = 2;
+
   private static final Duration SNAPSHOT_INTERVAL = Duration.ofHours(1);
 
   private final BackupContext context;
@@ -93,7 +95,6 @@ final class ClusterBackup implements AutoCloseable {
             isStopped,
             context.listener::onProgress);
     BackupManifest current = stored;
-    boolean isHurried = false;
     for (int i = 0; i < MAX_INCREMENTS; i++) {
       SourceNode node = new SourceNode(settings, context.positions);
       BackupManifest before = current == null ? empty(node) : current;
@@ -106,6 +107,8 @@ final class ClusterBackup implements AutoCloseable {
       Instant agreed = Collections.min(List.of(start, context.clock.instant()));
       store.deleteUnlisted(agreed);
       Increment increment = new Increment(node, store, before, throttle, corruptSnapshots);
+      // Resuming from the newest snapshot skips the node's whole history, so it is the last resort.
+      boolean isHurried = i >= MAX_INCREMENTS - HURRIED_INCREMENTS;
       if (!increment.copy(isHurried, it -> !skipsSnapshots || isWorthCopying(it, before, start))) {
         continue;
       }
@@ -117,7 +120,6 @@ final class ClusterBackup implements AutoCloseable {
         continue; // the records were deleted rather than pruned, and a gap would be permanent
       }
       BackupManifest after = increment.manifest();
-      isHurried = true;
       node.requireNotRestarted();
       if (after.lastSequence() > 0) {
         current = withoutExpired(after, agreed, firstOutput);

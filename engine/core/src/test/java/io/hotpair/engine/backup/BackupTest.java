@@ -265,6 +265,17 @@ class BackupTest extends BackupFixture {
   }
 
   @Test
+  void shouldSkipOnlyWhatIsPrunedDuringTheRun() {
+    node.runTo(45).snapshot().runTo(105).snapshot();
+    BackupContext context = node.backupContext(backup);
+    context.diskHook = path -> node.journal.prune(40);
+
+    assertRefused("has a new gap", () -> FakeNode.run(context));
+
+    assertEquals(ranges(1, 20, 45, 105), Backup.restorable(backup));
+  }
+
+  @Test
   void shouldDropOnlyHistoryThatIsOlderThanTheAge() throws IOException {
     for (int sequence = 20; sequence <= 80; sequence += 20) {
       node.runTo(sequence).snapshot().backUp(backup);

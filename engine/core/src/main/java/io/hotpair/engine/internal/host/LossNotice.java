@@ -27,7 +27,7 @@ public final class LossNotice {
       notices.raise(
           NoticeCode.LOSS_UNCONFIRMED,
           KEY,
-          "Acknowledged operations may be LOST, because all members have restarted without fsyncing them (lossEpoch "
+          "Acknowledged operations may be LOST, because all members have restarted without fsyncing them (at or before lossEpoch "
               + epoch
               + "). Reconcile them with the clients, then run 'hotpair accept-loss' on the watchdog's host.");
     }

@@ -79,6 +79,9 @@ public final class SnapshotProof {
   private long trialAt;
   private long passedNs;
 
+  /** The record up to which the last conclusive proof of this launch has replayed. */
+  private long lastProven;
+
   /** The first snapshot that this launch has written since it began to test a service version. */
   private long firstOwn = NEVER;
 
@@ -185,6 +188,7 @@ public final class SnapshotProof {
       passedNs = clock.nanoTime();
       boolean isFinal = instance.hasAppliedOperation() || attempts >= MAX_ATTEMPTS;
       become(isFinal ? State.PROVEN : State.INCONCLUSIVE, "the digests match");
+      lastProven = state == State.PROVEN ? instance.sequence() : lastProven;
       events.onProven(instance.sequence());
     }
     if (state.isPassed()) {
@@ -214,7 +218,10 @@ public final class SnapshotProof {
   void fail(SnapshotFile restored, long goal, boolean lackedMemory) {
     int version = restored.rules().service();
     long tested = restored.sequence();
-    open.keepOpen(version, new OpenProof.Failure(tested, goal, Math.min(firstOwn, tested)));
+    // A full heap says nothing against what has passed, and a replay of all history would take
+    // long.
+    long firstSuspect = lackedMemory ? Math.max(firstOwn, lastProven + 1) : firstOwn;
+    open.keepOpen(version, new OpenProof.Failure(tested, goal, Math.min(firstSuspect, tested)));
     become(State.FAILED, "a snapshot of this launch has failed");
     isRetryDue = (lackedMemory || version < rules.service()) && attempts < MAX_ATTEMPTS;
   }
@@ -245,6 +252,7 @@ public final class SnapshotProof {
   /** Called when the live state has been replaced by a snapshot from the primary. */
   void onInstalled() {
     firstOwn = NEVER;
+    lastProven = 0;
     onInstanceLost(false);
   }
 

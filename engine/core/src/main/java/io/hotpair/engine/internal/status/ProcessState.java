@@ -293,6 +293,9 @@ public record ProcessState(
     if (process.notices().containsKey(FAILED_PROOF_NOTICE)) {
       troubles.add("the service cannot restore its snapshots, so the journal will fill the disk");
     }
+    if (noticeCodes().containsValue(NoticeCode.SNAPSHOT_UNPROVEN.name())) {
+      troubles.add("the node cannot prove its snapshots, so the journal may fill the disk");
+    }
     if (noticeCodes().containsValue(NoticeCode.LINK_STOPPED.name())) {
       troubles.add("a link into this component has stopped");
     }

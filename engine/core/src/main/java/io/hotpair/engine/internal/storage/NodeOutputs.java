@@ -73,7 +73,7 @@ public final class NodeOutputs implements Agent {
         nextUpkeepNs = nowNs + UPKEEP_NS;
         health.maintain(log, StorageHealth.Task.OUTPUT_PREALLOCATION);
         prune();
-        long recent = retention.firstRecent();
+        long recent = retention.firstToSend();
         transfers.firstOutputToSend(
             recent <= log.firstSequence() || recent > log.lastSequence()
                 ? 0

@@ -19,6 +19,11 @@ final class OutputRetention {
 
   private static final long CHECK_INTERVAL_MS = 10_000;
 
+  /**
+   * A joining replica may have to give up its own outputs, so it gets several times the minimum.
+   */
+  private static final int MINIMUMS_TO_SEND = 8;
+
   private final OutputLimits limits;
   private final HistoryBudget budget;
   private final LongSupplier otherBytes;
@@ -35,6 +40,7 @@ final class OutputRetention {
 
   private Origin lastRead = new Origin(0, 0, 0);
   private long firstRecent;
+  private long firstToSend;
 
   /** When and by which record the output at a position was made. */
   private record Origin(long position, long timeMs, long sequence) {}
@@ -71,7 +77,8 @@ final class OutputRetention {
     assert !segments.isEmpty() : "an open log has an active segment";
     int active = segments.size() - 1;
     rollIfOld(log, segments.get(active), nowMs);
-    firstRecent = limits.isHistory() ? findFirstRecent(segments) : 0;
+    firstRecent = findFirstOfLast(1, segments);
+    firstToSend = findFirstOfLast(MINIMUMS_TO_SEND, segments);
     // Leave room for the preallocated next segment, and for what is appended until the next run.
     long bytes =
         limits.segmentBytes()
@@ -96,18 +103,19 @@ final class OutputRetention {
   }
 
   /**
-   * Returns the first output that no lack of space deletes, as of the last {@link #run}. It is 0 if
-   * the log has a size of its own.
+   * Returns the first output that a joining replica must wait for, as of the last {@link #run}. It
+   * is 0 if the replica needs all.
    */
-  long firstRecent() {
-    return firstRecent;
+  long firstToSend() {
+    return firstToSend;
   }
 
-  private long findFirstRecent(List<SegmentUsage> segments) {
+  /** Returns where the newest segments begin that make up this many minimums of history, or 0. */
+  private long findFirstOfLast(int minimums, List<SegmentUsage> segments) {
     long bytes = 0;
     for (SegmentUsage segment : segments.reversed()) {
       bytes += segment.bytes();
-      if (budget.isEnough(bytes)) {
+      if (limits.isHistory() && budget.isEnough(bytes / minimums)) {
         return segment.firstSequence();
       }
     }

@@ -233,6 +233,7 @@ class OutputRetentionTest {
     retention = new OutputRetention(OutputLimits.of(Settings.defaults()), budget, () -> 0);
     retention.run(log, NO_HOLD, nowMs + 10_000 * HOUR_MS);
     assertEquals(1, log.firstSequence());
+    assertEquals(segments.getLast().firstSequence(), retention.firstToSend());
 
     spareBytes = 0;
     retention.run(log, segments.get(1).lastSequence(), nowMs);
@@ -253,7 +254,7 @@ class OutputRetentionTest {
     retention.run(log, NO_HOLD, nowMs);
 
     assertEquals(segments.get(1).firstSequence(), log.firstSequence());
-    assertEquals(log.firstSequence(), retention.firstRecent());
+    assertEquals(0, retention.firstToSend());
   }
 
   @Test
@@ -263,6 +264,6 @@ class OutputRetentionTest {
 
     retention.run(log, NO_HOLD, nowMs);
 
-    assertEquals(List.of(1L, 0L), List.of(log.firstSequence(), retention.firstRecent()));
+    assertEquals(List.of(1L, 0L), List.of(log.firstSequence(), retention.firstToSend()));
   }
 }

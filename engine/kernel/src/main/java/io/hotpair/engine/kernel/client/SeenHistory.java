@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
  * repeats that message before its first answer after a further loss. So the client can tell whether
  * what it has seen has survived, even once the new history has grown beyond it (H2).
  *
- * @param lossEpoch the epoch of the history's last loss, or 0 if a node of release 0.5.0 has opened
- *     the session.
+ * @param lossEpoch the epoch of the history's last loss, or 0 under the rules of release 0.5.0.
  * @param previousEpoch the loss epoch before that loss, or 0 if it is unknown.
  * @param lastKept the last record that has survived the last loss.
  * @param lastSeen the latest record whose effect the client has seen.

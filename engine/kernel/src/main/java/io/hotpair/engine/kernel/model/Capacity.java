@@ -189,10 +189,7 @@ public enum Capacity {
   /** The steps in which copied outputs enter the output log, and are freed. */
   INSTALL_STEPS(32),
 
-  /**
-   * What the journal and the output log each keep however full their disk is, and the outputs that
-   * a joining replica copies (E3).
-   */
+  /** What the journal and the output log each keep however full their disk is (E3). */
   LEAST_HISTORY_BYTES(512 << 20),
 
   /** Bounds the snapshots that are kept only for replays, so that listing them stays fast. */

@@ -17,17 +17,17 @@ final class DiskWatch {
   private long fsynced;
   private boolean isHung;
 
+  private long tickedNs;
+
   private static final class Wait {
     private boolean isUnderWay;
-    private long sinceNs;
+    private long waitedNs;
 
     /** Returns how long the wait has lasted without a break. */
-    long elapsedNs(boolean isWaiting, long nowNs) {
-      if (!isWaiting || !isUnderWay) {
-        sinceNs = nowNs;
-      }
+    long elapsedNs(boolean isWaiting, long stepNs) {
+      waitedNs = isWaiting && isUnderWay ? waitedNs + stepNs : 0;
       isUnderWay = isWaiting;
-      return nowNs - sinceNs;
+      return waitedNs;
     }
   }
 
@@ -41,11 +41,14 @@ final class DiskWatch {
   /** Returns whether a hang has just begun. */
   boolean onTick(long nowNs) {
     boolean wasHung = isHung;
+    // A pause of the whole process stops the fsync thread too, and says nothing about the disk.
+    long stepNs = Math.min(nowNs - tickedNs, timeoutNs / 4);
+    tickedNs = nowNs;
     boolean isSameFsync = position.fsynced() == fsynced;
     fsynced = position.fsynced();
     long journalNs =
-        forJournal.elapsedNs(isSameFsync && position.durable() < journal.lastSequence(), nowNs);
-    isHung = Math.max(journalNs, forView.elapsedNs(views.isAwaitingFsync(), nowNs)) > timeoutNs;
+        forJournal.elapsedNs(isSameFsync && position.durable() < journal.lastSequence(), stepNs);
+    isHung = Math.max(journalNs, forView.elapsedNs(views.isAwaitingFsync(), stepNs)) > timeoutNs;
     return isHung && !wasHung;
   }
 

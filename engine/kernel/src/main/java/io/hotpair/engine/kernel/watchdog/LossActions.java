@@ -40,7 +40,7 @@ public final class LossActions {
         cluster.nodes().isPrimaryAlive(roles.view().get(), nowNs)
             ? "The cluster is serving already, so the service learns of the loss only now, and takes all"
                 + " records so far as kept. Check what clients have sent since the restart."
-            : "The service learns of the loss before the first operation. Start the nodes afterwards.";
+            : "The service learns of the loss before the first operation. Start the nodes afterwards, and any other watchdog only once they serve.";
     if (register.metadata().loss().isUnconfirmed()) {
       effect += " This also confirms the power failure that LOSS_UNCONFIRMED reports.";
     }

@@ -190,9 +190,13 @@ class ViewChangeTest implements StoredRegister.Store {
     try (LonePrimary primary = open(new ScriptedService(), 0, SiteState.STEADY)) {
       primary.lead(1, ALONE);
       primary.fsync();
-      primary.pass(FsyncSettings.DEFAULT.timeoutNs() / 2);
+      long quarterNs = FsyncSettings.DEFAULT.timeoutNs() / 4;
+      for (int i = 0; i < 3; i++) {
+        primary.pass(quarterNs);
+      }
       assertFalse(primary.node.isDiskHung());
-      primary.pass(FsyncSettings.DEFAULT.timeoutNs());
+      primary.pass(quarterNs);
+      primary.pass(quarterNs);
       assertTrue(primary.node.isDiskHung());
 
       isForced = true;

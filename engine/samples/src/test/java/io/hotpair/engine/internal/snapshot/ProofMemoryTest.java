@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.snapshot;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import java.io.IOException;
@@ -266,5 +267,22 @@ class ProofMemoryTest extends ProofHarness {
     manager.onInstalled(committed());
     manager.onInstalled(committed());
     assertEquals(3, discarded);
+  }
+
+  @Test
+  void shouldKeepTrustingProvenSnapshotsIfARepeatedProofLacksHeap() {
+    launch(Mistake.NONE, Freeing::new);
+    for (int i = 0; i < 3; i++) {
+      appendAndWork();
+    }
+    onRead =
+        () -> {
+          throw new OutOfMemoryError("Java heap space");
+        };
+    appendAndWork();
+
+    assertFalse(manager.allowsLastSnapshot());
+    assertFalse(node.store.openProof.isSuspect(node.store.newest().sequence() - 2L * RECORDS));
+    assertTrue(node.store.openProof.hasSuspects());
   }
 }

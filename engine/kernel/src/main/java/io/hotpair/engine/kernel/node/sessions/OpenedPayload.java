@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node.sessions;
 
+import io.hotpair.engine.kernel.model.RulesFeature;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -14,7 +15,9 @@ final class OpenedPayload {
   private static final int LOSS_OFFSET = RULES_OFFSET + Integer.BYTES;
 
   private final UnsafeBuffer bytes = new UnsafeBuffer(new byte[LOSS_OFFSET + 3 * Long.BYTES]);
-  private long survivedLoss;
+  private long lossEpoch;
+  private long lastKept;
+  private boolean isLossStated;
 
   OpenedPayload(PipelineSettings settings) {
     bytes.putInt(Integer.BYTES, settings.configuration().operationMaxLength());
@@ -26,23 +29,26 @@ final class OpenedPayload {
 
   void onRules(int hotpairRules) {
     bytes.putInt(RULES_OFFSET, hotpairRules);
+    // Earlier, a node of release 0.5.0 could answer from a later history without stating it.
+    isLossStated = RulesFeature.LOSSES_HAVE_CAUSES.isIn(hotpairRules);
   }
 
   void onLoss(long lossEpoch, long previous, long lastKept) {
-    bytes.putLong(LOSS_OFFSET, lossEpoch);
+    this.lossEpoch = lossEpoch;
+    this.lastKept = lastKept;
     bytes.putLong(LOSS_OFFSET + Long.BYTES, lastKept);
     bytes.putLong(LOSS_OFFSET + 2 * Long.BYTES, previous);
-    survivedLoss = lastKept == 0 ? 0 : lossEpoch;
   }
 
   /** Returns the epoch of the last loss if any session can be older than that, or else 0. */
   long survivedLoss() {
-    return survivedLoss;
+    return isLossStated && lastKept > 0 ? lossEpoch : 0;
   }
 
   /** Returns the payload with a session's own window. It is valid until the next call. */
   DirectBuffer withWindow(int window) {
     bytes.putInt(0, window);
+    bytes.putLong(LOSS_OFFSET, isLossStated ? lossEpoch : 0);
     return bytes;
   }
 }

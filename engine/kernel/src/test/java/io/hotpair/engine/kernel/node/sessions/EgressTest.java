@@ -94,8 +94,10 @@ class EgressTest {
   @Test
   void shouldStateALossOnceBeforeTheNextAnswer() {
     sharedRole.set(NodeRole.HOT, 0, true, true);
+    egress.onLossEpoch(3, 0, 20);
     answer(0, 1);
 
+    egress.onRules(12);
     egress.onLossEpoch(9, 3, 40);
     answer(0, 2);
     answer(0, 3);
