@@ -109,6 +109,8 @@ public final class ReplicaAgent implements Agent {
     work += transport.pollCatchUp(CATCH_UP_LIMIT);
     int records = transport.pollRecords(TURN_LIMIT);
     work += records;
+    boolean isGrouping = node.isGrouping();
+    int received = isGrouping ? node.intake().poll(clients, TURN_LIMIT) : 0;
     long nowNs = System.nanoTime();
     long position = primaryPosition();
     work += node.onDuty(nowNs);
@@ -119,7 +121,9 @@ public final class ReplicaAgent implements Agent {
     updateClientReception(nowNs);
     decline(node.protocol().isInactive());
     chooseWhatWakes(nowNs);
-    int received = node.intake().poll(clients, TURN_LIMIT);
+    if (!isGrouping) {
+      received = node.intake().poll(clients, TURN_LIMIT);
+    }
     work += received;
     if (received > 0) {
       driver.onBusy(nowNs); // a client that sent a query usually sends another soon
@@ -161,9 +165,7 @@ public final class ReplicaAgent implements Agent {
   /** Returns a number that changes when a primary's fsync has ended, or its next one is due. */
   private long primaryPosition() {
     ReplicaProtocol protocol = node.protocol();
-    return protocol.isSequencing() && protocol.position().isFsyncDue()
-        ? protocol.position().held() + protocol.sendable()
-        : 0;
+    return node.isGrouping() ? protocol.position().held() + protocol.sendable() : 0;
   }
 
   /** Sends the heartbeat, and updates the counters, if they are due. */

@@ -215,6 +215,10 @@ final class NodeProcess {
     cyclesToShutdown = cycles;
   }
 
+  private void pollIntake() {
+    pipeline.intake().poll(limit -> poll(StreamType.INGRESS, limit), INGRESS_LIMIT);
+  }
+
   private void runStages() {
     sim.injector().beforeStep(node);
     if (node.isObserver() && !sim.faults().isHealed() && random.below(OBSERVERS_LIFE) == 0) {
@@ -226,11 +230,17 @@ final class NodeProcess {
     }
     poll(StreamType.CATCH_UP, RECORD_LIMIT);
     poll(StreamType.RECORDS, RECORD_LIMIT);
+    boolean isGrouping = pipeline.isGrouping();
+    if (isGrouping) {
+      pollIntake();
+    }
     pipeline.onDuty(readClock());
     apply();
     embedded.step();
     streams.receiveClients(adapters.isReceivingClients(node.monotonicNs()));
-    pipeline.intake().poll(limit -> poll(StreamType.INGRESS, limit), INGRESS_LIMIT);
+    if (!isGrouping) {
+      pollIntake();
+    }
     if (pipeline.isDutyDue()) {
       pipeline.onDuty(readClock());
     }
