@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.duty;
 
 import io.hotpair.transport.socket.TimeSlice;
+import java.lang.invoke.VarHandle;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.Agent;
@@ -32,6 +33,7 @@ final class FsyncAgent implements Agent, IdleStrategy {
 
   /** Makes another fsync begin, at once or after the current one. Thread-safe. */
   void wake() {
+    VarHandle.fullFence(); // if the flag is still set, the thread must see what the caller appended
     if (!isRequested) {
       isRequested = true;
       LockSupport.unpark(thread);

@@ -91,6 +91,24 @@ public final class Retention {
     return history == null && needed > KEEP_ALL && needed <= oldest.sequence();
   }
 
+  /**
+   * Deletes the history's snapshots, oldest first, until another snapshot fits. A history that has
+   * filled the disk would otherwise prevent the proof that its pruning needs. This needs no proof,
+   * because the journal still leads to each deleted snapshot.
+   */
+  void makeRoom() {
+    long bytes = store.newest().length();
+    if (history == null || store.hasSpace(bytes)) {
+      return;
+    }
+    List<SnapshotStore.Entry> entries = entries();
+    for (int i = entries.size() - 1; i >= keep && !store.hasSpace(bytes); i--) {
+      if (store.isDispensable(entries.get(i), entries, journal.firstSequence())) {
+        store.delete(entries.get(i));
+      }
+    }
+  }
+
   private List<SnapshotStore.Entry> entries() {
     long last = journal.lastSequence();
     return store.list().stream().filter(entry -> entry.sequence() <= last).toList();

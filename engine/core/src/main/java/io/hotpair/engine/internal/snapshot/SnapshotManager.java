@@ -191,6 +191,7 @@ public final class SnapshotManager {
   private void approach() {
     Purpose now = running;
     try {
+      retention.makeRoom();
       if (now != Purpose.REQUESTED) { // an operator may know better than the estimate
         snapshotter.requireRoom();
       }

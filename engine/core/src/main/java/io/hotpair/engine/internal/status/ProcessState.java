@@ -294,7 +294,8 @@ public record ProcessState(
       troubles.add("the service cannot restore its snapshots, so the journal will fill the disk");
     }
     if (noticeCodes().containsValue(NoticeCode.SNAPSHOT_UNPROVEN.name())) {
-      troubles.add("the node cannot prove its snapshots, so the journal may fill the disk");
+      troubles.add(
+          "the node cannot prove its snapshots, so the journal fills the disk or a restart is at risk");
     }
     if (noticeCodes().containsValue(NoticeCode.LINK_STOPPED.name())) {
       troubles.add("a link into this component has stopped");

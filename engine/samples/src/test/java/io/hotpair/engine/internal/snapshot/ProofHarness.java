@@ -82,6 +82,9 @@ abstract class ProofHarness implements SnapshotEvents, JournalSource {
   long digestInterval = 1;
   long uncommitted;
 
+  /** The budget of the history that the next launch keeps, or null. */
+  HistoryBudget budget;
+
   @BeforeEach
   void open() {
     node = new SnapshotFixture(directory, FlowKind.KEY_VALUES);
@@ -115,6 +118,11 @@ abstract class ProofHarness implements SnapshotEvents, JournalSource {
                 () -> retainedBytes.getAsLong(),
                 () -> directShare.getAsDouble()),
             instanceBytes);
+    Retention retention =
+        new Retention(node.store, node.journal(), 1, () -> Long.MAX_VALUE, Pacer.none(), this);
+    if (budget != null) {
+      retention.keepWithin(budget);
+    }
     manager =
         new SnapshotManager(
             new Snapshotter(
@@ -124,7 +132,7 @@ abstract class ProofHarness implements SnapshotEvents, JournalSource {
                 Pacer.none(),
                 heap,
                 new SnapshotProof(node.store, this, () -> nowNs)),
-            new Retention(node.store, node.journal(), 1, () -> Long.MAX_VALUE, Pacer.none(), this),
+            retention,
             new SnapshotSchedule(RECORDS, 0, 0, 0, digestInterval),
             () -> 1,
             this,

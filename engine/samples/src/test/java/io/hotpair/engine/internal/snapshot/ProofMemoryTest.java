@@ -5,11 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.Capacities;
+import io.hotpair.engine.kernel.model.Capacity;
+import io.hotpair.engine.kernel.model.Limit;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -267,6 +271,34 @@ class ProofMemoryTest extends ProofHarness {
     manager.onInstalled(committed());
     manager.onInstalled(committed());
     assertEquals(3, discarded);
+  }
+
+  @Test
+  void shouldMakeRoomForAProofOnADiskThatAWaivedHistoryHasFilled() {
+    launchKeepingHistory(inATightHeap(Counter::new), LocalDisk.INSTANCE);
+    for (int i = 0; i < 6; i++) {
+      appendAndWork();
+    }
+    assertTrue(events.contains("waived"), events.toString());
+    assertEquals(1, node.firstSequence());
+    int stored = node.store.list().size();
+    long room = 320 * MIB + node.store.newest().length();
+
+    Disk full = DiskWithSpace.of(() -> node.store.list().size() < stored ? room + MIB : room - 1);
+    launchKeepingHistory(Freeing::new, full);
+    appendAndWork();
+
+    assertTrue(node.firstSequence() > 1, events.toString());
+  }
+
+  private void launchKeepingHistory(Supplier<Counter> services, Disk disk) {
+    node.store = new SnapshotStore(disk, directory);
+    Limit least =
+        Capacities.PRODUCTION
+            .with(Capacity.LEAST_HISTORY_BYTES, 1)
+            .get(Capacity.LEAST_HISTORY_BYTES);
+    budget = new HistoryBudget(() -> disk.freeBytes(directory) - 1024 * MIB, 0, least, () -> nowNs);
+    launch(Mistake.NONE, services);
   }
 
   @Test

@@ -27,10 +27,13 @@ final class OpenedPayload {
         3 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMicros(settings.waits().secondAnswerNs()));
   }
 
-  void onRules(int hotpairRules) {
+  /** Returns whether the payload has just begun to state the loss. */
+  boolean onRules(int hotpairRules) {
+    boolean wasStated = isLossStated;
     bytes.putInt(RULES_OFFSET, hotpairRules);
     // Earlier, a node of release 0.5.0 could answer from a later history without stating it.
     isLossStated = RulesFeature.LOSSES_HAVE_CAUSES.isIn(hotpairRules);
+    return isLossStated && !wasStated;
   }
 
   void onLoss(long lossEpoch, long previous, long lastKept) {

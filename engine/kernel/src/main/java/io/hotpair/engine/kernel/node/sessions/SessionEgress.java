@@ -65,7 +65,7 @@ final class SessionEgress extends SendQueue.Sender {
   /** Whether SESSION_OPENED must precede the next answer. Each probe asks for it again. */
   private boolean isOpenedDue;
 
-  /** The loss that the last SESSION_OPENED has stated. */
+  /** The loss that the last SESSION_OPENED has stated, or -1 if it could not state any. */
   private long statedLoss;
 
   /** The latest unsent reply about the session's name, or null if there is none. */
@@ -131,6 +131,11 @@ final class SessionEgress extends SendQueue.Sender {
   AnswerChannel channelTo(int streamId, String address) {
     boolean isSame = session.responseStreamId() == streamId && responseChannel.equals(address);
     return isSame ? channel : null;
+  }
+
+  /** Repeats SESSION_OPENED before the next message. */
+  void restateLoss() {
+    statedLoss = -1;
   }
 
   private Result sendOpenedNow() {

@@ -107,6 +107,21 @@ class EgressTest {
   }
 
   @Test
+  void shouldStateTheHistoryToOlderSessionsOnceTheRulesAllowIt() {
+    sharedRole.set(NodeRole.HOT, 0, true, true);
+    egress.onRules(11);
+    egress.onLossEpoch(1, 0, 0);
+    answer(0, 1);
+
+    egress.onRules(12);
+    answer(0, 2);
+    answer(0, 3);
+
+    assertEquals(List.of("OK 1.1", "SESSION_OPENED 1.0", "OK 1.2", "OK 1.3"), sent);
+    assertEquals(List.of(1, 0, 0, 0, 0, 0), told.subList(5, 11));
+  }
+
+  @Test
   void shouldOpenAChannelForAQueryOnlyOnAnObserverOrInTheInactiveSite() {
     sharedRole.set(NodeRole.CATCHING_UP, 0, false, false);
     answerQuery(1);

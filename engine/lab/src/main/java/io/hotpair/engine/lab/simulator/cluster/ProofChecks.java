@@ -205,10 +205,19 @@ final class ProofChecks {
     }
   }
 
-  void onDeleted(Path path) {
-    if (node.isUp() && sequenceOf(path, STORED) > 0) {
+  /** To make room, a node may delete a snapshot without a proof, if its journal leads there. */
+  void onDeleted(Path path, boolean lacksRoom) {
+    long sequence = sequenceOf(path, STORED);
+    if (node.isUp() && sequence > 0 && !(lacksRoom && hasStartBefore(sequence))) {
       onPruning("deletes the snapshot " + path.getFileName());
     }
+  }
+
+  private boolean hasStartBefore(long sequence) {
+    long needed = node.journal().firstSequence() - 1;
+    return needed == 0
+        || node.disk().snapshots().stream()
+            .anyMatch(it -> it.sequence() >= needed && it.sequence() < sequence);
   }
 
   /** Returns the record in the name of a file in the snapshot directory, or 0 for another file. */

@@ -83,7 +83,7 @@ final class SimStorage implements StoragePort {
 
     @Override
     public void onDeleted(Path path) {
-      proofs.onDeleted(path);
+      proofs.onDeleted(path, freeBytes() < Long.MAX_VALUE);
       onRemoved(path);
     }
   }
