@@ -161,7 +161,9 @@ public final class ReplicaAdmission {
     }
   }
 
-  /** Returns the action to take now. {@code held} is the last record that the primary may send. */
+  /**
+   * Returns the action to take now. {@code held} is the last record that is sendable or committed.
+   */
   Step next(View view, long held, long watchdogSilentNs, long nowNs) {
     return switch (state) {
       case IDLE -> {

@@ -41,7 +41,7 @@ final class OldJournal {
       return record;
     }
     isDue = false;
-    if (record.sequence() != SEQUENCE || LossField.ofStored(record) != LossField.NONE) {
+    if (record.sequence() != SEQUENCE || LossField.ofStored(record).isPresent()) {
       return record;
     }
     RuleVersions first = RuleVersions.FIRST;
