@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps the backup of one cluster up to date. */
 final class ClusterBackup implements AutoCloseable {
+  private static final String REMEDY =
+      "Back up more often, give the node more disk space, or raise any limit on its history, such as hotpair.retention.bytes.";
+
   /**
    * The share of one core that a backup may use. The backup works in short bursts, so it only
    * briefly delays other threads on that core.
@@ -245,14 +248,11 @@ final class ClusterBackup implements AutoCloseable {
       warnOfGap(
           "records "
               + gap
-              + " before they were copied, so those moments cannot be restored. Back up more"
-              + " often, use --follow, or set hotpair.retention = archive.");
+              + " before they were copied, so those moments cannot be restored. "
+              + REMEDY);
     }
     for (SequenceRange gap : Coverage.gapsAfter(after, Log.OUTPUTS, Coverage.lastOutput(before))) {
-      warnOfGap(
-          "outputs "
-              + gap
-              + " before they were copied. Back up more often, give the node more disk space, or raise any limit that you have set for its outputs.");
+      warnOfGap("outputs " + gap + " before they were copied. " + REMEDY);
     }
   }
 
@@ -264,7 +264,8 @@ final class ClusterBackup implements AutoCloseable {
     if (hasNewGap) {
       hasNewGap = false;
       throw BackupException.refusal(
-          "The backup %s has a new gap, which can NEVER be restored. The rest of it is valid, and the next run continues it. Back up more often, or give the node more disk space.",
+          "The backup %s has a new gap, which can NEVER be restored. The rest of it is valid, and the next run continues it. "
+              + REMEDY,
           store.directory());
     }
   }

@@ -26,6 +26,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Checks a node's health on the sequencing thread, and publishes it as counters and notices. */
 public final class NodeMonitor {
+  private static final String FSYNC_NOTICE = "fsyncTimeout";
+
   /**
    * The time without a heartbeat after which a member counts as silent. It is far longer than the
    * heartbeat interval. A working watchdog would have dropped the member much earlier.
@@ -149,10 +151,12 @@ public final class NodeMonitor {
 
   private void watchDisk() {
     if (node.isDiskHung() && !wasDiskHung) {
-      allNotices.report(
+      allNotices.raise(
           NoticeCode.DISK_STALLED,
-          "fsyncTimeout",
-          "An fsync has taken longer than hotpair.progress.timeout.ms, so this node has stopped its heartbeats meanwhile. Check the disk, or raise that timeout.");
+          FSYNC_NOTICE,
+          "An fsync has taken longer than hotpair.progress.timeout.ms, so this node has stopped its heartbeats until it ends. Check the disk, or raise that timeout.");
+    } else if (!node.isDiskHung() && wasDiskHung) {
+      allNotices.clear(FSYNC_NOTICE);
     }
     wasDiskHung = node.isDiskHung();
   }

@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.host;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.kernel.model.LastLoss;
+import io.hotpair.engine.kernel.model.ViewNumbers;
 
 /** Raises a notice until an operator has confirmed a loss (H2). It allocates only for a change. */
 public final class LossNotice {
@@ -27,8 +28,8 @@ public final class LossNotice {
       notices.raise(
           NoticeCode.LOSS_UNCONFIRMED,
           KEY,
-          "Acknowledged operations may be LOST, because all members have restarted without fsyncing them (at or before lossEpoch "
-              + epoch
+          "Acknowledged operations may be LOST, because all members have restarted without fsyncing them (before epoch "
+              + ViewNumbers.format(epoch)
               + "). Reconcile them with the clients, then run 'hotpair accept-loss' on the watchdog's host.");
     }
   }

@@ -116,7 +116,8 @@ final class Deciders {
     public Future<String> confirm(long nodes, long version) {
       return operators
           .ask((protocol, nowNs) -> protocol.losses().declareRollback(version, nowNs))
-          .thenApply(view -> "declared: the next epoch reports the rollback");
+          .thenApply(view ->
+              "declared: the service learns of the rollback. Start the nodes, unless they run");
     }
   }
 

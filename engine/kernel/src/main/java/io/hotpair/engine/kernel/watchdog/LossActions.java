@@ -28,6 +28,11 @@ public final class LossActions {
   }
 
   public String planRollback(long nowNs) {
+    if (!roles.isActive() && register.isMoved()) {
+      throw new SpentDecisionException(
+          "this watchdog has noticed that its directory is a copy. Start the nodes, and run 'hotpair accept', which reports the loss."
+              + " If the cluster serves without that, repeat this command");
+    }
     requireActive();
     if (roles.view().get().version() == 0) {
       throw new SpentDecisionException("this cluster has never served, so nothing was rolled back");

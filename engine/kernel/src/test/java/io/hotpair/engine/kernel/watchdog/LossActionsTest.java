@@ -89,6 +89,17 @@ class LossActionsTest {
   }
 
   @Test
+  void shouldNameTheCommandThatReportsTheLossOfCopiedDirectories() {
+    site.killAll();
+    site.register = site.register.copiedElsewhere();
+    site.startWatchdog();
+
+    String refusal = assertThrows(SpentDecisionException.class, this::declare).getMessage();
+
+    assertTrue(refusal.contains("run 'hotpair accept'"), refusal);
+  }
+
+  @Test
   void shouldStartAnEpochForALateDeclaration() {
     View before = site.view();
 
