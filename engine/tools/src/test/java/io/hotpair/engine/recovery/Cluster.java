@@ -77,6 +77,9 @@ final class Cluster implements AutoCloseable {
             .with(Setting.MTU, 1408)
             .with(Setting.RING_SIZE, 256)
             .with(Setting.DIGEST_INTERVAL, 8)
+            // The procedures must work after pruning, which the default leaves to a full disk.
+            .with(Setting.RETENTION, "delete")
+            .with(Setting.OUTPUT_LOG_HOURS, 24)
             .with(Setting.OUTPUT_LOG_BYTES, OUTPUT_LOG_BYTES)
             .with(Setting.JOURNAL_SEGMENT_RECORDS, SEGMENT_RECORDS)
             .with(Setting.SNAPSHOT_CPU_PERCENT, 100);
