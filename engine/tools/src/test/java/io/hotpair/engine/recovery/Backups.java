@@ -56,7 +56,15 @@ final class Backups {
           reached
               .orTimeout(Cluster.TIMEOUT.toSeconds(), TimeUnit.SECONDS)
               .whenComplete((result, timeout) -> backup.stop());
-      backup.follow(Duration.ofMillis(20));
+      while (!stopped.isDone()) {
+        try {
+          backup.follow(Duration.ofMillis(20));
+        } catch (BackupException e) {
+          if (!isGap(e)) {
+            throw e;
+          }
+        }
+      }
       lastSequence = stopped.join().lastSequence();
     }
     return lastSequence;
@@ -73,11 +81,16 @@ final class Backups {
     try {
       return Optional.of(backup.run().get(0));
     } catch (BackupException e) {
-      if (!e.isRetriable()) {
+      if (!e.isRetriable() && !isGap(e)) {
         throw e;
       }
       return Optional.empty();
     }
+  }
+
+  /** A walk prunes between its backups. The next run continues after the gap. */
+  private static boolean isGap(BackupException e) {
+    return e.getMessage().contains("has a new gap");
   }
 
   private BackupContext context(NodeHost source) {
