@@ -101,11 +101,9 @@ class BackupTest extends BackupFixture {
     }
   }
 
-  @Test
-  void shouldReportAGapEvenIfTheRunFailsAfterCommittingIt() {
+  private BackupContext failingAfterAGap(List<String> warnings) {
     node.runTo(10).backUp(backup);
     node.runTo(65).snapshotAndPrune().runTo(105);
-    List<String> warnings = new ArrayList<>();
     BackupContext context = warningInto(warnings);
     context.diskHook =
         path -> {
@@ -115,6 +113,13 @@ class BackupTest extends BackupFixture {
             throw new IOException("No space left on device");
           }
         };
+    return context;
+  }
+
+  @Test
+  void shouldReportAGapEvenIfTheRunFailsAfterCommittingIt() {
+    List<String> warnings = new ArrayList<>();
+    BackupContext context = failingAfterAGap(warnings);
 
     assertRefused("No space left", () -> FakeNode.run(context));
 
@@ -421,18 +426,8 @@ class BackupTest extends BackupFixture {
 
   @Test
   void shouldStopFollowingAtAGapEvenIfItsRunWouldBeRetried() {
-    node.runTo(10).backUp(backup);
-    node.runTo(65).snapshotAndPrune().runTo(105);
     List<String> warnings = new ArrayList<>();
-    BackupContext context = warningInto(warnings);
-    context.diskHook =
-        path -> {
-          if (node.applied() == 105) {
-            node.runTo(150).snapshotAndPrune();
-          } else if (Backup.restorable(backup).size() > 1) {
-            throw new IOException("No space left on device");
-          }
-        };
+    BackupContext context = failingAfterAGap(warnings);
 
     try (Backup following = Backup.open(context)) {
       BackupException e =

@@ -118,4 +118,21 @@ class SlowDiskIT {
     load.awaitAnswers(1_000);
     assertEquals("PRIMARY", hosts.get(0).role());
   }
+
+  @Test
+  void shouldReadmitANodeWhoseFsyncEnds() throws IOException {
+    PoweredHost stalled = hosts.get(1);
+    delay(stalled, Duration.ofSeconds(5), "300");
+
+    start();
+    Await.COMMANDS.until("the node is dropped and admitted again", () -> grants() > 3);
+
+    Path events = stalled.data().resolve("node-1-events.jsonl");
+    Await.COMMANDS.until(
+        "the notice ends",
+        () ->
+            Files.readAllLines(events).stream()
+                .anyMatch(line -> line.contains("noticeOver") && line.contains("DISK_STALLED")));
+    load.awaitAnswers(1_000);
+  }
 }

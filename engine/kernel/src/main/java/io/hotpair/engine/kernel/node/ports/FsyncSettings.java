@@ -9,7 +9,7 @@ package io.hotpair.engine.kernel.node.ports;
  * @param timeoutNs the wait for one fsync after which the node stops its heartbeats (D3).
  */
 public record FsyncSettings(long intervalNs, long records, long bytes, long timeoutNs) {
-  public static final FsyncSettings DEFAULT = new FsyncSettings(10_000_000, 0, 0, 1_000_000_000);
+  public static final FsyncSettings DEFAULT = new FsyncSettings(100_000_000, 0, 0, 1_000_000_000);
 
   /** Returns whether records that have waited for this long should be fsynced now. */
   public boolean isDue(long waitedNs, long waitingRecords, long waitingBytes) {
