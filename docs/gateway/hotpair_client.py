@@ -33,6 +33,7 @@ _WOULD_BLOCK = (BlockingIOError, ssl.SSLWantReadError, ssl.SSLWantWriteError)
 class Status(enum.Enum):
     OK = b"K"
     UNAVAILABLE = b"G"  # The operation was applied, but the cluster does not have its answer.
+    SKIPPED = b"S"  # The operation was NOT applied, because an operator has skipped it.
     TOO_LONG = b"L"
     UNKNOWN = b"?"  # The data may be the answer to another client's operation with this number.
 

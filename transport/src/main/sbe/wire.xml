@@ -64,6 +64,8 @@
       <validValue name="OUTPUT_PACK" sinceVersion="5" description="Consecutive outputs for a subscriber. The payload is an output pack (docs/internals/formats.md).">16</validValue>
       <validValue name="CHECKSUMS" sinceVersion="7" description="The response to an Offer with the number -1. The payload is the CRC-32 (uint32) of each of the name's latest operations, from clientSequence on.">17</validValue>
       <validValue name="QUERY_POSITION" sinceVersion="8" description="Like QUERY_ANSWERED, for a PositionQuery. The response is followed by the number and the epoch (int64 each) of the last output that the state had published.">18</validValue>
+      <validValue name="SKIPPED" sinceVersion="11" description="An operator has skipped the operation. Only in exactStatus, with NO_ANSWER.">19</validValue>
+      <validValue name="NAME_TIME" sinceVersion="11" description="Precedes SESSION_NAME. sequence is a timestamp by which the name's operations before the last window were applied. Only in exactStatus, with QUERY_REFUSED for the number 0.">20</validValue>
     </enum>
   </types>
 
@@ -96,6 +98,8 @@
     <field name="receivedBytes" id="43" type="int32" presence="optional" sinceVersion="6" description="The bytes of records that the node has accepted, modulo 2^31."/>
     <field name="appended" id="44" type="int64" presence="optional" sinceVersion="11" description="The last record in the node's journal, which may still wait for its fsync."/>
     <field name="complete" id="45" type="int64" presence="optional" sinceVersion="11" description="The incarnation of this node that its installed view names, if that process has fsynced all that it acknowledged. Otherwise 0."/>
+    <field name="isLeaving" id="46" type="int8" presence="optional" sinceVersion="11" description="1 if the node asks for a view without it, so that it can repair its files."/>
+    <field name="restored" id="47" type="int64" presence="optional" sinceVersion="11" description="A number that changes while the node receives or restores a snapshot."/>
     <group name="peers" id="30" dimensionType="groupSizeEncoding">
       <field name="peerId" id="31" type="int32"/>
       <field name="silentNs" id="32" type="int64" description="The time since the sender last received a message from this peer."/>
@@ -402,6 +406,7 @@
     <field name="sessionId" id="3" type="int64"/>
     <field name="clientSequence" id="4" type="int64"/>
     <field name="sequence" id="5" type="int64" description="The sequence number of the record that contains the operation."/>
+    <field name="exactStatus" id="6" type="AnswerStatus" sinceVersion="11" description="Replaces the status, which has only values that the last release knows."/>
     <data name="payload" id="10" type="bytes"/>
   </sbe:message>
 

@@ -149,4 +149,15 @@
   <sbe:message name="LossEpoch" id="17" description="only under Hotpair's rules 11 or later; after a loss under rules 12, a frame for the previous loss epoch comes first">
     <field name="epoch" id="1" type="int64" description="the last reported loss epoch, or else the epoch in which those rules took effect"/>
   </sbe:message>
+
+  <sbe:message name="ReplacedRange" id="18" description="only under Hotpair's rules 12 or later; one for each accepted replay, oldest first">
+    <field name="first" id="1" type="int64" description="the first record whose outputs are not served"/>
+    <field name="last" id="2" type="int64"/>
+  </sbe:message>
+
+  <sbe:message name="NameMarks" id="19" description="only under Hotpair's rules 12 or later; follows the replies of a name that has had half a window of operations">
+    <field name="olderNs" id="1" type="int64" description="a time by which all operations before the last window were applied, or 0"/>
+    <field name="newerNs" id="2" type="int64" description="the timestamp of the next field's operation"/>
+    <field name="newerClientSequence" id="3" type="int64"/>
+  </sbe:message>
 </sbe:messageSchema>

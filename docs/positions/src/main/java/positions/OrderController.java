@@ -1,5 +1,8 @@
 package positions;
 
+import io.hotpair.engine.client.NotAppliedException;
+import io.hotpair.engine.client.OutcomeUnknownException;
+import java.time.Instant;
 import io.hotpair.engine.client.AsyncClient;
 import io.hotpair.engine.client.RequestException;
 import io.hotpair.engine.client.ResponseUnavailableException;
@@ -22,12 +25,16 @@ import org.springframework.web.server.ResponseStatusException;
 record OrderController(AsyncClient gateway) {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  record OrderRequest(String account, String symbol, long quantity) {}
+  record OrderRequest(String account, String symbol, long quantity, Instant createdAt) {}
 
   @PutMapping("/orders/{requestId}")
   Fill order(@PathVariable String requestId, @RequestBody OrderRequest request) {
     Order order = new Order(requestId, request.account(), request.symbol(), request.quantity());
-    Fill fill = Fill.parse(gateway.submitOnce(requestId, order.bytes(), TIMEOUT).join().bytes());
+    if (request.createdAt() == null) {
+      throw new IllegalArgumentException("The order needs createdAt, the time of its first attempt.");
+    }
+    var response = gateway.submitOnce(requestId, request.createdAt(), order.bytes(), TIMEOUT);
+    Fill fill = Fill.parse(response.join().bytes());
     if (!fill.order().equals(order)) {
       throw new ResponseStatusException(
           HttpStatus.CONFLICT, "This request id belongs to another order. Use a new id.");
@@ -48,7 +55,12 @@ record OrderController(AsyncClient gateway) {
 
   @ExceptionHandler
   ProblemDetail onFailure(RequestException failure) {
-    int status = failure instanceof ResponseUnavailableException ? 410 : 503;
+    int status =
+        switch (failure) {
+          case ResponseUnavailableException _ -> 410;
+          case OutcomeUnknownException unknown -> unknown.isForgotten() ? 410 : 503;
+          case NotAppliedException refused -> refused.reason() == NotAppliedException.Reason.SKIPPED ? 422 : 503;
+        };
     return ProblemDetail.forStatusAndDetail(HttpStatus.valueOf(status), failure.getMessage());
   }
 }

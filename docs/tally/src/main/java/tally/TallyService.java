@@ -23,6 +23,11 @@ final class TallyService implements ReplicatedService {
   }
 
   @Override
+  public long digest() {
+    return tally;
+  }
+
+  @Override
   public void writeSnapshot(SnapshotOutput output) {
     frame.putLong(0, tally);
     output.frame(frame, 0, Long.BYTES);

@@ -161,7 +161,7 @@ public final class MessageTargets {
                 encode(
                     new AnswerEncoder()::wrapAndApplyHeader,
                     AnswerEncoder::limit,
-                    e -> e.status(AnswerStatus.OK).putPayload(PAYLOAD, 0, 3)),
+                    e -> e.exactStatus(AnswerStatus.OK).putPayload(PAYLOAD, 0, 3)),
                 encode(
                     new AnswerBatchEncoder()::wrapAndApplyHeader,
                     AnswerBatchEncoder::limit,
@@ -172,7 +172,7 @@ public final class MessageTargets {
                     new AnswerEncoder()::wrapAndApplyHeader,
                     AnswerEncoder::limit,
                     e ->
-                        e.status(AnswerStatus.SESSION_NAME)
+                        e.exactStatus(AnswerStatus.SESSION_NAME)
                             .putPayload(NAME_REPLY, 0, NAME_REPLY.capacity())))),
         ofAdapter(
             "catch-up",

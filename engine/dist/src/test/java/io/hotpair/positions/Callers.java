@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.process.JsonReader;
 import io.hotpair.positions.Application.Reply;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionService;
@@ -72,7 +73,9 @@ final class Callers implements AutoCloseable {
 
   private void order(List<Application> gateways, String account, long request) throws Exception {
     String id = account + "." + request;
-    String json = "{\"account\": \"" + account + "\", \"symbol\": \"ACME\", \"quantity\": 1}";
+    String json =
+        "{\"account\": \"%s\", \"symbol\": \"ACME\", \"quantity\": 1, \"createdAt\": \"%s\"}"
+            .formatted(account, Instant.now());
     AtomicReference<Reply> reply = new AtomicReference<>();
     Application.WAIT.until(
         () -> "the fill of " + id + " from " + gateways + ": " + reply,

@@ -9,6 +9,7 @@ import io.hotpair.engine.internal.host.PortSearch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -97,7 +98,10 @@ class PositionsIT {
   }
 
   private static void assertRefusesBadOrders(Application gateway) throws InterruptedException {
-    String order = "{\"account\": \"%s\", \"symbol\": \"ACME\", \"quantity\": %d}";
+    String order =
+        "{\"account\": \"%s\", \"symbol\": \"ACME\", \"quantity\": %d, \"createdAt\": \""
+            + Instant.now()
+            + "\"}";
     String usedId = "/orders/" + Callers.account(0) + ".1";
     assertEquals(409, gateway.put(usedId, order.formatted("other", 1)).status());
     assertEquals(400, gateway.put("/orders/new", order.formatted("other", 0)).status());

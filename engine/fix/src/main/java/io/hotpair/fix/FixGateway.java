@@ -20,6 +20,7 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Accepts FIX connections for a cluster that runs a {@link FixService}. The gateway stores no
@@ -192,6 +193,19 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
         return;
       }
     }
+  }
+
+  /**
+   * Only a Logon awaits an answer. Without one, its connection ends, and the counterparty retries.
+   */
+  @Override
+  public void onNoAnswer(long clientSequence, long sequence, int nodeId, String reason) {
+    onAnswer(clientSequence, sequence, nodeId, new UnsafeBuffer(0, 0), 0, 0);
+  }
+
+  @Override
+  public void onSkipped(long clientSequence, long sequence, int nodeId) {
+    onNoAnswer(clientSequence, sequence, nodeId, "");
   }
 
   private void onLogonAnswer(

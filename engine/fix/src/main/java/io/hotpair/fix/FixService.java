@@ -95,6 +95,11 @@ public final class FixService implements ReplicatedService {
     }
 
     @Override
+    public long timestampNs() {
+      return context.timestampNs();
+    }
+
+    @Override
     public String link(long sessionId) {
       return context.link(sessionId);
     }

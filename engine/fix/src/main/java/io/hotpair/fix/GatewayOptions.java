@@ -52,7 +52,8 @@ public record GatewayOptions(
    *   <li>{@code fix.port}, 9880 by default
    *   <li>{@code fix.comp.id}, HOTPAIR by default
    *   <li>{@code fix.sessions} and {@code fix.drop.copies}, which are comma-separated CompIDs
-   *   <li>{@code fix.day.end}, such as {@code 17:00 America/New_York}; 00:00 UTC by default
+   *   <li>{@code fix.day.end}, such as {@code 17:00 America/New_York}; required while Day orders
+   *       expire
    *   <li>{@code fix.daily.resets}, {@code fix.day.orders.expire} and {@code
    *       fix.sending.time.tolerance.s}; see {@link SessionOptions}
    *   <li>{@code fix.passwords}, {@code fix.keystore} and {@code fix.keystore.password.file}; see
@@ -61,8 +62,8 @@ public record GatewayOptions(
    *
    * <p>Each probable typo gets a warning on standard error.
    *
-   * @throws IllegalArgumentException if no counterparty is configured, a value is malformed, or
-   *     {@code fix.passwords} is misspelt
+   * @throws IllegalArgumentException if no counterparty or no day's end is configured, a value is
+   *     malformed, or {@code fix.passwords} is misspelt
    */
   public static GatewayOptions ofSystemProperties() {
     Typos.check(System.getProperties()).forEach(each -> System.err.println("fix gateway: " + each));
@@ -78,7 +79,7 @@ public record GatewayOptions(
             GatewayAccess.ofSystemProperties(),
             SessionOptions.parse(
                 set("fix.daily.resets"),
-                System.getProperty("fix.day.orders.expire", "false"),
+                System.getProperty("fix.day.orders.expire", "true"),
                 System.getProperty(
                     "fix.sending.time.tolerance.s",
                     Integer.toString(SessionOptions.DEFAULT.sendingTimeToleranceS()))),
@@ -86,6 +87,11 @@ public record GatewayOptions(
     if (options.sessions.isEmpty() && options.dropCopies.isEmpty()) {
       throw new IllegalArgumentException(
           "no counterparty is configured: set -Dfix.sessions to their CompIDs");
+    }
+    boolean hasDayOrders = options.sessionOptions.dayOrdersExpire() && !options.sessions.isEmpty();
+    if (hasDayOrders && System.getProperty("fix.day.end") == null) {
+      throw new IllegalArgumentException(
+          "Day orders expire at the trading day's end, which is not configured: set a time at which the market is closed, such as '-Dfix.day.end=17:00 America/New_York'");
     }
     return options;
   }

@@ -14,8 +14,11 @@ import java.util.Set;
  */
 public record SessionOptions(
     Set<String> dailyResets, boolean dayOrdersExpire, int sendingTimeToleranceS) {
-  /** No daily resets, no expiry, and the two minutes that the FIX specification suggests. */
-  public static final SessionOptions DEFAULT = new SessionOptions(Set.of(), false, 120);
+  /**
+   * No daily resets, Day orders that expire, and the two minutes that the FIX specification
+   * suggests.
+   */
+  public static final SessionOptions DEFAULT = new SessionOptions(Set.of(), true, 120);
 
   private static final int MAX_TOLERANCE_S = 86_400;
 

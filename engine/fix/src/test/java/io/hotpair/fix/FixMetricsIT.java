@@ -36,6 +36,7 @@ class FixMetricsIT {
         List.of(
             "-Xmx256m",
             "-Dfix.sessions=ALICE",
+            "-Dfix.day.end=00:00",
             "-Dfix.port=0",
             "-Dfix.keystore=" + tls.keystore(),
             "-Dfix.keystore.password.file=" + tls.keystorePassword(),

@@ -54,7 +54,10 @@ class GatewayOptionsTest {
   @Test
   void shouldReadTheZoneOfTheDaysEnd() {
     System.setProperty("fix.sessions", "ALICE");
+    assertFails(IllegalArgumentException.class, GatewayOptions::ofSystemProperties, "fix.day.end");
+    System.setProperty("fix.day.end", "22:00");
     assertEquals(ZoneOffset.UTC, GatewayOptions.ofSystemProperties().dayEndZone());
+    assertEquals(SessionOptions.DEFAULT, GatewayOptions.ofSystemProperties().sessionOptions());
     System.setProperty("fix.day.end", "17:00:00  America/New_York ");
     GatewayOptions options = GatewayOptions.ofSystemProperties();
     assertEquals(LocalTime.of(17, 0), options.dayEnd());

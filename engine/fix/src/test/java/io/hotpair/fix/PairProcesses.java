@@ -17,6 +17,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -111,6 +113,8 @@ final class PairProcesses implements AutoCloseable {
     List<String> properties = new ArrayList<>(gatewayProperties);
     properties.add("-Dfix.port=" + port);
     properties.add("-Dfix.sessions=ALICE,BOB,CAROL,DAVE,ERIN,FRED");
+    // A test's own value comes later, and wins. This one lets no day end during a test.
+    properties.addFirst("-Dfix.day.end=" + LocalTime.now(ZoneOffset.UTC).plusHours(12).withNano(0));
     properties.add("-Dfix.drop.copies=AUDIT");
     gatewayName = "gateway-" + System.nanoTime();
     gatewayPid = start(gatewayName, FixGateway.class, properties.toArray(String[]::new)).pid();

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Downstream {
   static final byte OK = 'K';
   static final byte UNAVAILABLE = 'G';
+  static final byte SKIPPED = 'S';
   static final byte TOO_LONG = 'L';
   static final byte REFUSED = 'R';
 

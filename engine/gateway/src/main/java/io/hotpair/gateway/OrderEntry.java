@@ -188,6 +188,12 @@ final class OrderEntry implements Upstream, QueryRelay.Listener {
     sendUnavailable();
   }
 
+  @Override
+  public void onSkipped(long clientSequence, long sequence, int nodeId) {
+    requireTurn();
+    downstream.sendError(Downstream.SKIPPED, token, client.checksumOf(clientSequence));
+  }
+
   private void sendUnavailable() {
     downstream.sendError(Downstream.UNAVAILABLE, token, client.checksumOf(downstream.next()));
   }

@@ -256,6 +256,11 @@ final class SimulatedCluster implements AnswerOutput {
     }
 
     @Override
+    public void onSkipped(long number, long sequence, int nodeId) {
+      onNoAnswer(number, sequence, nodeId, "skipped");
+    }
+
+    @Override
     public void onNameOpened(NamedSession opened) {
       listener.onNameOpened(opened);
     }

@@ -158,7 +158,7 @@ public final class SetAside {
         .toList();
   }
 
-  private static List<Path> numbered(Path parent, String prefix) throws IOException {
+  static List<Path> numbered(Path parent, String prefix) throws IOException {
     return !Files.isDirectory(parent)
         ? List.of()
         : DurableFiles.list(parent).stream()

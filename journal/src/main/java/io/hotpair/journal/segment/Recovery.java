@@ -47,7 +47,7 @@ public final class Recovery {
   }
 
   /** Returns the last record that is known to be fsynced. All earlier records are fsynced too. */
-  static long lastForced(SegmentStore store, SegmentMap segments) throws IOException {
+  public static long lastForced(SegmentStore store, SegmentMap segments) throws IOException {
     long last = 0;
     for (SegmentId segment : segments.effective().reversed()) {
       if (segments.end(segment) <= last) {

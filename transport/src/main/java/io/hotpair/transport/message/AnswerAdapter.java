@@ -116,19 +116,21 @@ public final class AnswerAdapter extends MessageAdapter {
   }
 
   private void onAnswer(DirectBuffer buffer, int offset, int length) {
-    if (!check.blockAndData(buffer, offset, length, AnswerDecoder.BLOCK_LENGTH)) {
+    boolean isExact = check.version() >= AnswerDecoder.exactStatusSinceVersion();
+    int known = isExact ? AnswerDecoder.BLOCK_LENGTH : AnswerDecoder.exactStatusEncodingOffset();
+    if (!check.blockAndData(buffer, offset, length, known)) {
       return;
     }
     answer.wrap(buffer, offset + FrameCheck.HEADER_LENGTH, check.blockLength(), check.version());
-    short status = answer.statusRaw();
+    short status = isExact ? answer.exactStatusRaw() : answer.statusRaw();
     if (!check.node(answer.nodeId())
         || !check.field(
-            status >= AnswerStatus.OK.value() && status <= AnswerStatus.QUERY_POSITION.value())) {
+            status >= AnswerStatus.OK.value() && status <= AnswerStatus.NAME_TIME.value())) {
       return;
     }
     handler.onAnswer(
         answer.nodeId(),
-        answer.status(),
+        AnswerStatus.get(status),
         answer.sessionId(),
         answer.clientSequence(),
         answer.sequence(),

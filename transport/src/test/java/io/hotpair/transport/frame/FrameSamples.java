@@ -83,6 +83,8 @@ public final class FrameSamples {
     frames.put(
         "Heartbeat",
         withBlockOf(HeartbeatEncoder.appendedEncodingOffset(), frames.get("Heartbeat")));
+    frames.put(
+        "Answer", withBlockOf(AnswerEncoder.exactStatusEncodingOffset(), frames.get("Answer")));
     frames.put("View", withBlockOf(ViewEncoder.lossCodeEncodingOffset(), frames.get("View")));
     frames.forEach(
         (name, frame) -> frame[VERSION_OFFSET] = later.getOrDefault(name, 6).byteValue());
@@ -286,7 +288,13 @@ public final class FrameSamples {
     SessionCloseEncoder close = new SessionCloseEncoder().wrapAndApplyHeader(buffer, 0, header);
     keep("SessionClose", buffer, close.sessionId(1).encodedLength());
     AnswerEncoder answer = new AnswerEncoder().wrapAndApplyHeader(buffer, 0, header);
-    answer.nodeId(1).status(AnswerStatus.OK).sessionId(2).clientSequence(3).sequence(4);
+    answer
+        .nodeId(1)
+        .status(AnswerStatus.OK)
+        .exactStatus(AnswerStatus.OK)
+        .sessionId(2)
+        .clientSequence(3)
+        .sequence(4);
     answer.putPayload(new byte[] {6}, 0, 1);
     keep("Answer", buffer, answer.encodedLength());
 

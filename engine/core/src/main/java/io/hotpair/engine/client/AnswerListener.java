@@ -2,14 +2,15 @@ package io.hotpair.engine.client;
 
 import io.hotpair.engine.session.NamedSessionListener;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Receives the answers for a {@link HotpairClient}. The methods are called from within {@link
  * HotpairClient#poll}.
  *
  * <p>If a method throws an exception, {@code poll} throws the same exception. The next {@code poll}
- * repeats the call before it delivers anything newer. To skip an answer, return normally.
+ * repeats the call before it delivers anything newer. To skip an answer, return normally. Only a
+ * {@link RequestException} from {@link #onNoAnswer}, {@link #onSkipped} or {@link #onQueryRefused}
+ * ends that call for good.
  */
 public interface AnswerListener extends NamedSessionListener {
   /**
@@ -29,7 +30,7 @@ public interface AnswerListener extends NamedSessionListener {
   /**
    * Called instead of {@link #onAnswer} when an operation was applied, but its answer is
    * unavailable. The call keeps its place in the order of the operations. The default
-   * implementation passes an empty answer to {@link #onAnswer}.
+   * implementation makes {@code poll} throw a {@link ResponseUnavailableException}, once.
    *
    * <p>An answer is unavailable if it is longer than {@link
    * io.hotpair.engine.service.ReplicatedService#MAX_ANSWER_LENGTH}. It is also unavailable if it
@@ -43,7 +44,20 @@ public interface AnswerListener extends NamedSessionListener {
    * @param reason a human-readable explanation.
    */
   default void onNoAnswer(long clientSequence, long sequence, int nodeId, String reason) {
-    onAnswer(clientSequence, sequence, nodeId, new UnsafeBuffer(0, 0), 0, 0);
+    throw new ResponseUnavailableException(clientSequence, reason);
+  }
+
+  /**
+   * Called instead of {@link #onAnswer} when an operator has skipped an operation, because it made
+   * the service throw. The operation was not applied, but has used up its client sequence. The
+   * default implementation makes {@code poll} throw a {@link NotAppliedException}, once.
+   *
+   * @param clientSequence the number that {@link HotpairClient#offer} returned.
+   * @param sequence the sequence number of the operation's journal record.
+   * @param nodeId the node that responded.
+   */
+  default void onSkipped(long clientSequence, long sequence, int nodeId) {
+    throw NotAppliedException.skipped(clientSequence);
   }
 
   /**
@@ -98,13 +112,14 @@ public interface AnswerListener extends NamedSessionListener {
 
   /**
    * Called when the service does not support a query, or threw an exception while answering it. The
-   * default implementation passes an empty answer to {@link #onQueryAnswer}.
+   * default implementation makes {@code poll} throw a {@link NotAppliedException}, once.
    *
    * @param query the number that {@link HotpairClient#query} returned.
    * @param reason a human-readable explanation.
    */
   default void onQueryRefused(long query, String reason) {
-    onQueryAnswer(query, 0, -1, new UnsafeBuffer(0, 0), 0, 0);
+    throw new NotAppliedException(
+        NotAppliedException.Reason.REFUSED, "Query " + query + ": " + reason);
   }
 
   /**

@@ -2,6 +2,7 @@ package io.hotpair.engine.client;
 
 import io.hotpair.engine.config.Settings;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -110,26 +111,38 @@ public interface AsyncClient extends AutoCloseable {
    * gets the first operation's response, even if an earlier process with this session name
    * submitted it. The operations' bytes are not compared.
    *
-   * <p><b>A retry is safe for as long as the nodes cache the first response:</b> until {@code
-   * hotpair.session.window} later operations have been applied under this name, or sooner if long
-   * responses fill the cache. Time does not matter. After that, a process that takes the name over
-   * does not recognize the id, and applies the operation again.
+   * <p>The ids are remembered for at least {@code hotpair.session.window} later operations under
+   * this name, or fewer if long responses fill the nodes' cache. An unknown id whose first attempt
+   * may be older is not sent, and fails as {@linkplain OutcomeUnknownException#isForgotten
+   * forgotten}.
    *
    * @param requestId 1 to 256 characters. The service's response must contain the id, where the
    *     function given to {@link AsyncClientContext#requestIds} finds it.
+   * @param firstAttempt when the request was created. Every repeat must pass the same time. It must
+   *     come from a clock that is at most 100 ms ahead of this host's and the nodes'.
    * @param operation the bytes, which are copied.
    * @param timeout how long to wait for the response.
    * @return a future for the service's response. After an {@link OutcomeUnknownException}, repeat
-   *     the call with the same id. A {@link NotAppliedException} occurs only for an operation that
-   *     is too long, because another process may apply the same id.
+   *     the call with the same id, unless it is forgotten. A {@link NotAppliedException} occurs
+   *     only for an operation that is too long or was skipped, because another process may apply
+   *     the same id.
    * @throws IllegalStateException if the client was started without {@link
    *     AsyncClientContext#requestIds}.
-   * @throws IllegalArgumentException if the id is empty or too long, or the timeout is not
-   *     positive.
+   * @throws IllegalArgumentException if the id is empty or too long, the first attempt is in the
+   *     future, or the timeout is not positive.
+   */
+  default CompletableFuture<Response> submitOnce(
+      String requestId, Instant firstAttempt, byte[] operation, Duration timeout) {
+    throw unimplemented("submitOnce");
+  }
+
+  /**
+   * Like {@link #submitOnce(String, Instant, byte[], Duration)}, for a request of unknown age. Once
+   * any id has been forgotten, this call only finds the responses to remembered ids.
    */
   default CompletableFuture<Response> submitOnce(
       String requestId, byte[] operation, Duration timeout) {
-    throw unimplemented("submitOnce");
+    return submitOnce(requestId, Instant.MIN, operation, timeout);
   }
 
   private UnsupportedOperationException unimplemented(String method) {

@@ -9,8 +9,10 @@ import io.hotpair.engine.internal.client.Reconnector;
 import io.hotpair.engine.internal.client.SilenceNotices;
 import io.hotpair.engine.kernel.client.SeenHistory;
 import io.hotpair.engine.kernel.client.Silence;
+import io.hotpair.engine.kernel.model.Generations;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.engine.session.SessionName;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -180,6 +182,9 @@ final class AsyncSession {
     if (!isOpenedReported && (name == null || history.inherited() != null)) {
       isOpenedReported = true;
       SessionInfo info = name == null ? SessionInfo.ANONYMOUS : history.inherited();
+      if (name != null) {
+        inheritForgottenIds(info);
+      }
       completer.complete(idsDue, info, null);
       completer.complete(opened, info, null);
     }
@@ -190,6 +195,22 @@ final class AsyncSession {
     lastProblem = null;
     reconnector.onOpen();
     return 1;
+  }
+
+  /** Tells the request ids until when earlier processes may have applied one that they lack. */
+  private void inheritForgottenIds(SessionInfo info) {
+    long forgotten = history.lastForgotten();
+    if (forgotten > 0) {
+      long startNs = connection.windowStartNs();
+      boolean isBeforeWindow =
+          forgotten <= info.lastClientSequence() - connection.config().window();
+      ids.onInherited(
+          Instant.ofEpochSecond(
+              0,
+              isBeforeWindow && startNs != 0
+                  ? startNs
+                  : Generations.latestTimeNs(info.generation())));
+    }
   }
 
   private void end(long nowNs) {
@@ -326,6 +347,14 @@ final class AsyncSession {
       operations.onResponseGone(clientSequence, reason);
       if (name != null) {
         history.onSettled(clientSequence);
+      }
+    }
+
+    @Override
+    public void onSkipped(long clientSequence, long sequence, int nodeId) {
+      operations.onSkipped(clientSequence);
+      if (name != null) {
+        history.onSkipped(clientSequence);
       }
     }
 

@@ -389,6 +389,10 @@ public final class HotpairClient implements AutoCloseable {
     return session.firstGeneration();
   }
 
+  long windowStartNs() {
+    return session.windowStartNs();
+  }
+
   MediaDriverLauncher driver() {
     return usedDriver.launcher();
   }

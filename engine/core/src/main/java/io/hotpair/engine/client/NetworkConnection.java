@@ -67,6 +67,11 @@ final class NetworkConnection implements Connection {
   }
 
   @Override
+  public long windowStartNs() {
+    return client.windowStartNs();
+  }
+
+  @Override
   public long silenceNs() {
     return client.silenceNs();
   }

@@ -3,8 +3,8 @@ package io.hotpair.engine.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signals that a request had no effect on any node, and never will. It is safe to retry the
- * request.
+ * Signals that a request had no effect on any node, and never will. A retry cannot apply the
+ * request twice.
  */
 public final class NotAppliedException extends RequestException {
   private static final long serialVersionUID = 1;
@@ -26,7 +26,12 @@ public final class NotAppliedException extends RequestException {
     /** Another process has taken over the session name. */
     FENCED,
     /** The client is closed or has failed. */
-    CLOSED
+    CLOSED,
+    /**
+     * An operator has skipped the operation, because it made the service throw. The same operation
+     * would stop the cluster again.
+     */
+    SKIPPED
   }
 
   private final Reason reason;
@@ -38,6 +43,14 @@ public final class NotAppliedException extends RequestException {
   NotAppliedException(Reason reason, String detail, @Nullable Throwable cause) {
     super("The request was not applied (" + reason + "). " + detail, cause);
     this.reason = reason;
+  }
+
+  static NotAppliedException skipped(long clientSequence) {
+    return new NotAppliedException(
+        Reason.SKIPPED,
+        "An operator has skipped operation "
+            + clientSequence
+            + ", because it made the service throw. Do not repeat it.");
   }
 
   /** Returns the reason why the request was not applied. */

@@ -3,6 +3,7 @@ package io.hotpair.engine.client;
 import io.hotpair.engine.client.ClientStatus.State;
 import io.hotpair.engine.client.NotAppliedException.Reason;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -45,9 +46,9 @@ final class OnDemandClient implements AsyncClient {
 
   @Override
   public CompletableFuture<Response> submitOnce(
-      String requestId, byte[] operation, Duration timeout) {
+      String requestId, Instant firstAttempt, byte[] operation, Duration timeout) {
     return call(
-        client -> client.submitOnce(requestId, operation, timeout),
+        client -> client.submitOnce(requestId, firstAttempt, operation, timeout),
         refusal -> new OutcomeUnknownException(requestId, refusal));
   }
 

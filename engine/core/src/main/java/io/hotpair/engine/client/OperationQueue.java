@@ -217,6 +217,12 @@ final class OperationQueue {
     }
   }
 
+  void onSkipped(long clientSequence) {
+    if (isOldest(clientSequence)) {
+      sent.removeFirst().fail(completer, NotAppliedException.skipped(clientSequence));
+    }
+  }
+
   private boolean isOldest(long clientSequence) {
     return !sent.isEmpty() && sent.getFirst().clientSequence == clientSequence;
   }

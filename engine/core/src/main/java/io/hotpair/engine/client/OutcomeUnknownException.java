@@ -1,5 +1,6 @@
 package io.hotpair.engine.client;
 
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ public final class OutcomeUnknownException extends RequestException {
   private static final long serialVersionUID = 1;
 
   private final long clientSequence;
+  private final boolean isForgotten;
 
   /** Null if this client will never learn the outcome. */
   private final transient @Nullable Supplier<CompletableFuture<Response>> outcome;
@@ -24,6 +26,7 @@ public final class OutcomeUnknownException extends RequestException {
         null);
     this.clientSequence = clientSequence;
     this.outcome = outcome;
+    isForgotten = false;
   }
 
   /** Describes a request id whose latest attempt has failed. */
@@ -33,6 +36,28 @@ public final class OutcomeUnknownException extends RequestException {
         attempt);
     clientSequence = attempt instanceof OutcomeUnknownException sent ? sent.clientSequence : 0;
     outcome = attempt instanceof OutcomeUnknownException sent ? sent.outcome : null;
+    isForgotten = false;
+  }
+
+  private OutcomeUnknownException(String message) {
+    super(message, null);
+    clientSequence = 0;
+    outcome = null;
+    isForgotten = true;
+  }
+
+  static OutcomeUnknownException forgotten(String requestId, Instant upTo) {
+    return new OutcomeUnknownException(
+        "Request '%s' was not sent, because it may have been applied and forgotten. Only ids whose first attempt is after %s are all known. Query the service. For a new request, pass the time of its first attempt to submitOnce."
+            .formatted(requestId, upTo));
+  }
+
+  /**
+   * Returns whether {@link AsyncClient#submitOnce} got an id that is too old to be recognized.
+   * Repeating the call does not help. Only the service's state shows whether it was applied.
+   */
+  public boolean isForgotten() {
+    return isForgotten;
   }
 
   /** Returns the client sequence with which the operation was sent, or 0 if it was not sent. */

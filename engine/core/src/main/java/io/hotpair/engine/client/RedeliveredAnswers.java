@@ -37,8 +37,26 @@ final class RedeliveredAnswers implements SessionListener {
 
   @Override
   public void onNoAnswer(long clientSequence, long sequence, int nodeId, String reason) {
-    deliveries.deliver(
+    deliverFailure(
         Kind.ANSWER, () -> listener.onNoAnswer(clientSequence, sequence, nodeId, reason));
+  }
+
+  @Override
+  public void onSkipped(long clientSequence, long sequence, int nodeId) {
+    deliverFailure(Kind.ANSWER, () -> listener.onSkipped(clientSequence, sequence, nodeId));
+  }
+
+  /** A listener that does not handle a request's failure throws it, and must not get it again. */
+  private void deliverFailure(Kind kind, Runnable call) {
+    deliveries.deliver(
+        kind,
+        () -> {
+          try {
+            call.run();
+          } catch (RequestException e) {
+            deliveries.onFailure(e);
+          }
+        });
   }
 
   @Override
@@ -76,7 +94,7 @@ final class RedeliveredAnswers implements SessionListener {
 
   @Override
   public void onQueryRefused(long query, String reason) {
-    deliveries.deliver(Kind.QUERY_ANSWER, () -> listener.onQueryRefused(query, reason));
+    deliverFailure(Kind.QUERY_ANSWER, () -> listener.onQueryRefused(query, reason));
   }
 
   @Override

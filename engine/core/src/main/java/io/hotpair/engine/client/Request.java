@@ -2,6 +2,7 @@ package io.hotpair.engine.client;
 
 import io.hotpair.engine.internal.client.Completer;
 import io.hotpair.engine.kernel.client.QueryMode;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -27,6 +28,9 @@ final class Request {
 
   /** Null unless the operation is identified by a request id. */
   String id;
+
+  /** When any process first submitted the id, or {@link Instant#MIN} if that is unknown. */
+  Instant firstAttempt;
 
   /** Is told whether the operation is known to be applied, when this client is done with it. */
   Consumer<Boolean> onSettled = isApplied -> {};
@@ -89,9 +93,10 @@ final class Request {
    */
   RequestException reported(RequestException failure) {
     boolean isInconclusive =
-        failure instanceof OutcomeUnknownException
+        (failure instanceof OutcomeUnknownException unknown && !unknown.isForgotten())
             || (failure instanceof NotAppliedException unsent
-                && unsent.reason() != NotAppliedException.Reason.TOO_LONG);
+                && unsent.reason() != NotAppliedException.Reason.TOO_LONG
+                && unsent.reason() != NotAppliedException.Reason.SKIPPED);
     return id != null && isInconclusive ? new OutcomeUnknownException(id, failure) : failure;
   }
 

@@ -4,9 +4,11 @@ import io.hotpair.engine.client.NotAppliedException.Reason;
 import io.hotpair.engine.internal.client.Completer;
 import io.hotpair.engine.session.NamedSession;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
@@ -22,8 +24,13 @@ final class SessionHistory {
   private final Function<Request, CompletableFuture<Response>> lookUpAgain;
   private final Map<Long, Response> cached = new LinkedHashMap<>();
   private final List<Request> lookups = new ArrayList<>();
+
+  /** Each skip has stopped the cluster until an operator acted, so there are few. */
+  private final Set<Long> skipped = new HashSet<>();
+
   private long cachedBytes;
   private long settled;
+  private long lastForgotten;
 
   /** Earlier generations numbered their operations independently of the current ones. */
   private long firstGeneration;
@@ -75,6 +82,10 @@ final class SessionHistory {
     if (inherited == null && settled >= first.lastApplied()) {
       List<Response> responses = List.copyOf(cached.values());
       inherited = new SessionInfo(first.generation(), first.lastApplied(), responses);
+      lastForgotten = first.lastApplied();
+      while (cached.containsKey(lastForgotten) || skipped.contains(lastForgotten)) {
+        lastForgotten--;
+      }
     }
   }
 
@@ -85,6 +96,19 @@ final class SessionHistory {
       cachedBytes -= cached.remove(cached.keySet().iterator().next()).length();
     }
     onSettled(response.clientSequence());
+  }
+
+  void onSkipped(long clientSequence) {
+    skipped.add(clientSequence);
+    onSettled(clientSequence);
+  }
+
+  /**
+   * Returns the last operation of an earlier process that was applied, and whose response is not
+   * {@link #inherited}, or 0.
+   */
+  long lastForgotten() {
+    return lastForgotten;
   }
 
   void add(Request lookup) {
@@ -129,6 +153,8 @@ final class SessionHistory {
   void answer(Request request, long number) {
     if (cached.containsKey(number)) {
       request.succeed(completer, cached.get(number));
+    } else if (skipped.contains(number)) {
+      request.fail(completer, NotAppliedException.skipped(number));
     } else {
       request.fail(completer, new ResponseUnavailableException(number, "it is no longer cached"));
     }

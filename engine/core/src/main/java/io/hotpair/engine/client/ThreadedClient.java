@@ -16,6 +16,7 @@ import io.hotpair.engine.kernel.client.QueryMode;
 import io.hotpair.engine.kernel.client.TimelineFilter;
 import io.hotpair.engine.session.SessionName;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -158,7 +159,7 @@ final class ThreadedClient implements AsyncClient {
 
   @Override
   public CompletableFuture<Response> submitOnce(
-      String requestId, byte[] operation, Duration timeout) {
+      String requestId, Instant firstAttempt, byte[] operation, Duration timeout) {
     if (!hasRequestIds) {
       throw new IllegalStateException(
           "submitOnce() must find request ids in responses. Set AsyncClientContext.requestIds.");
@@ -168,9 +169,15 @@ final class ThreadedClient implements AsyncClient {
           "A request id must have 1 to %s characters, but has %s."
               .formatted(RequestIds.MAX_LENGTH, requestId.length()));
     }
+    if (firstAttempt.isAfter(RequestIds.latestAttempt())) {
+      throw new IllegalArgumentException(
+          "The first attempt of request '%s' is in the future: %s. Check the clocks."
+              .formatted(requestId, firstAttempt));
+    }
     Request request =
         new Request(Kind.IDENTIFIED_OPERATION, operation.clone(), deadlineNs(timeout));
     request.id = requestId;
+    request.firstAttempt = firstAttempt;
     var unused = request.future.thenAccept(response -> idReader.verify(requestId, response));
     return enqueue(request);
   }

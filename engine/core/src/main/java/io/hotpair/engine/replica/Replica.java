@@ -82,7 +82,7 @@ public final class Replica implements AutoCloseable {
       wiring =
           new ReplicaWiring(context.plan, resources, failure, roles == null ? null : roles::onView);
       node = wiring.node();
-      node.restoreWith(context.restorer);
+      node.restoreWith(context.restorer == null ? wiring.restorer() : context.restorer);
       context.onServiceStarted.accept(context.plan.application().service());
       Agent warmUp = newWarmUp();
       threads = startAfterFirstWarmUp();

@@ -319,9 +319,6 @@ public final class ReplicaContext {
     StageObserver stages = service instanceof StageObserver own ? own : StageObserver.NONE;
     List<String> fed = new ArrayList<>(feeding.keySet());
     settings.outgoingLinks().forEach(it -> fed.add(LinkHolds.nameOf(it.stream(), it.cluster())));
-    if (restorer == null) {
-      restorer = serviceFactory == null ? StateRestorer.IN_PLACE : serviceFactory.restorer();
-    }
     Supplier<ReplicatedService> serving = () -> service;
     if (serviceFactory != null) {
       serving = serviceFactory::serving;

@@ -32,6 +32,7 @@ final class FakeConnection implements Connection {
   final List<Long> cancelled = new CopyOnWriteArrayList<>();
   volatile boolean isEchoing;
   volatile long silenceNs;
+  volatile long windowStartNs;
   volatile boolean isClosed;
   volatile SeenHistory history = SeenHistory.NONE;
 
@@ -134,6 +135,11 @@ final class FakeConnection implements Connection {
   @Override
   public long firstGeneration() {
     return 0;
+  }
+
+  @Override
+  public long windowStartNs() {
+    return windowStartNs;
   }
 
   @Override

@@ -62,6 +62,37 @@ class RedeliveryTest {
   }
 
   @Test
+  void shouldThrowEachFailureOnceThatTheListenerDoesNotHandle() {
+    AnswerListener plain =
+        new AnswerListener() {
+          @Override
+          public void onAnswer(
+              long number, long sequence, int node, DirectBuffer buffer, int offset, int length) {
+            accepted.add("answer " + number);
+          }
+
+          @Override
+          public void onSessionLost(String reason) {}
+        };
+    SessionListener session = new RedeliveredAnswers(plain, deliveries);
+    session.onNoAnswer(1, 10, 0, "too long");
+    session.onSkipped(2, 11, 0);
+    session.onQueryRefused(1, "unknown");
+    session.onAnswer(3, 12, 0, new UnsafeBuffer(0, 0), 0, 0);
+
+    assertThrows(ResponseUnavailableException.class, deliveries::throwFailure);
+    for (var reason :
+        List.of(NotAppliedException.Reason.SKIPPED, NotAppliedException.Reason.REFUSED)) {
+      deliveries.redeliver(10);
+      assertEquals(
+          reason, assertThrows(NotAppliedException.class, deliveries::throwFailure).reason());
+    }
+    deliveries.redeliver(10);
+    deliveries.throwFailure();
+    assertEquals(List.of("answer 3"), accepted);
+  }
+
+  @Test
   void shouldKeepThePositionBeforeAnOutputUntilItIsAccepted() {
     merge.onUpTo(0, 0, 0);
     merge.onOutput(0, OutputRecords.output(1, 1, 0), 0);

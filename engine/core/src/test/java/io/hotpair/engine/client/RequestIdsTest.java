@@ -7,14 +7,18 @@ import static io.hotpair.engine.client.Futures.failure;
 import static io.hotpair.engine.client.Futures.result;
 import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.client.NotAppliedException.Reason;
+import io.hotpair.engine.kernel.model.Generations;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -93,13 +97,69 @@ class RequestIdsTest {
     open();
     connection.isEchoing = true;
     for (int id = 0; id <= RequestIds.MIN_REMEMBERED + 1; id++) {
-      CompletableFuture<Response> response = submit("" + id);
+      CompletableFuture<Response> response = submit("" + id, Instant.now());
       if (id % 1024 <= 1) {
         result(response);
       }
     }
     assertEquals(3, failure(ResponseUnavailableException.class, submit("2")).clientSequence());
-    assertEquals(RequestIds.MIN_REMEMBERED + 3, result(submit("0")).clientSequence());
+    assertTrue(failure(OutcomeUnknownException.class, submit("0")).isForgotten());
+    assertEquals(
+        RequestIds.MIN_REMEMBERED + 3, result(submit("new", Instant.now())).clientSequence());
+  }
+
+  @Test
+  void shouldSendOnlyTheIdsThatAreNewerThanTheForgottenOnes() {
+    Instant windowStart = Instant.now().minusSeconds(10);
+    CompletableFuture<Response> ofUnknownAge = submit("a");
+    CompletableFuture<Response> old = submit("b", windowStart);
+    CompletableFuture<Response> cached = submit("5", Instant.EPOCH);
+    CompletableFuture<Response> unused = submit("c", windowStart.plusSeconds(1));
+    connection.windowStartNs = TimeUnit.MILLISECONDS.toNanos(windowStart.toEpochMilli());
+    connection.open(generationAt(Instant.now()), 6, 3);
+    for (int number = 3; number <= 6; number++) {
+      connection.answer(number, number + ":");
+    }
+
+    assertTrue(failure(OutcomeUnknownException.class, ofUnknownAge).isForgotten());
+    assertTrue(failure(OutcomeUnknownException.class, old).isForgotten());
+    assertEquals(5, result(cached).clientSequence());
+    awaitOffered("7 c:");
+  }
+
+  @Test
+  void shouldTakeAnIdForForgottenUntilTheTakeoverIfARecentAnswerIsMissing() {
+    Instant takeover = Instant.now().minusSeconds(5);
+    CompletableFuture<Response> before = submit("a", takeover.minusMillis(1));
+    CompletableFuture<Response> unused = submit("b", takeover.plusSeconds(1));
+    connection.windowStartNs = 1;
+    connection.open(generationAt(takeover), 2, 1);
+    connection.then(listener -> listener.onNoAnswer(1, 0, 0, "too long"));
+    connection.answer(2, "2:");
+
+    assertTrue(failure(OutcomeUnknownException.class, before).isForgotten());
+    awaitOffered("3 b:");
+    assertThrows(IllegalArgumentException.class, () -> submit("c", Instant.now().plusSeconds(60)));
+  }
+
+  @Test
+  void shouldReportASkippedOperationAsNotApplied() {
+    open();
+    CompletableFuture<Response> skipped = submit("a");
+    awaitOffered("1 a:");
+
+    connection.then(listener -> listener.onSkipped(1, 100, 0));
+
+    assertNotApplied(Reason.SKIPPED, skipped);
+    assertNotApplied(Reason.SKIPPED, client.outcome(10, 1, LONG));
+  }
+
+  private static long generationAt(Instant time) {
+    return Generations.next(0, TimeUnit.MILLISECONDS.toNanos(time.toEpochMilli()));
+  }
+
+  private CompletableFuture<Response> submit(String id, Instant firstAttempt) {
+    return client.submitOnce(id, firstAttempt, bytes(id + ":"), LONG);
   }
 
   @Test

@@ -5,12 +5,13 @@ import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.client.AsyncClient;
 import io.hotpair.engine.client.FollowerContext;
+import io.hotpair.engine.client.Output;
+import io.hotpair.engine.client.OutputListener;
 import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,6 +47,7 @@ class ChangedServiceTest {
 
   @TempDir private Path directory;
   private PairHarness pair;
+  private long lossEpoch;
   private volatile long[] build = EARLIER;
 
   private void startCluster(int nodes, UnaryOperator<Settings> changes) {
@@ -94,11 +97,6 @@ class ChangedServiceTest {
       }
     }
     return sums;
-  }
-
-  private boolean hasRepairNotice(int node) {
-    return pair.replica(node).status().notices().stream()
-        .anyMatch(notice -> notice.code() == NoticeCode.REPLAY_REPAIRED);
   }
 
   @ParameterizedTest
@@ -204,29 +202,26 @@ class ChangedServiceTest {
   }
 
   @Test
-  void shouldRepairItselfOnceForABuildAndKeepSayingSo() throws IOException {
+  void shouldStopAStandbyAtEveryLaunchOfAChangedBuild() {
     startCluster(2, UnaryOperator.identity());
     int standby = 1 - pair.primary();
     awaitStoredDigest(standby);
 
-    restart(standby, CHANGED);
-    assertInstanceOf(RepairNeededException.class, awaitMismatch(standby));
+    for (int launch = 0; launch < 2; launch++) {
+      restart(standby, CHANGED);
+      assertFalse(awaitMismatch(standby) instanceof RepairNeededException);
+    }
+
     restart(standby, EARLIER); // the same classes, so the node takes it for the same build
     await("a hot standby", pair::isWhole);
-    assertTrue(Files.exists(pair.journal(standby).resolve("given-up/1/DIGESTS")));
-    restart(standby, EARLIER);
-    await("the notice", () -> hasRepairNotice(standby) && pair.isWhole());
-
-    restart(standby, CHANGED);
-    assertFalse(awaitMismatch(standby) instanceof RepairNeededException);
-    restart(standby, EARLIER);
-    await("the notice", () -> hasRepairNotice(standby) && pair.isWhole());
-    assertFalse(Files.exists(pair.journal(standby).resolve("given-up/2")));
-    assertEquals(List.of(100L), outputs(standby));
-
-    Files.delete(pair.journal(standby).resolve("REPAIRED-BUILDS"));
-    await("the notice's end", () -> !hasRepairNotice(standby));
+    assertFalse(Files.exists(pair.journal(standby).resolve("given-up")));
     assertEquals(200, add());
+  }
+
+  private void takeSnapshot(int node) throws IOException {
+    Path request = new SnapshotStore(pair.journal(node)).directory().resolve("REQUEST");
+    Files.createFile(request);
+    await("a snapshot", () -> !Files.exists(request));
   }
 
   @Test
@@ -234,9 +229,7 @@ class ChangedServiceTest {
     startCluster(2, UnaryOperator.identity());
     int primary = pair.primary();
     int standby = 1 - primary;
-    SnapshotStore snapshots = new SnapshotStore(pair.journal(primary));
-    Files.createFile(snapshots.directory().resolve("REQUEST"));
-    await("a snapshot", () -> !snapshots.list().isEmpty());
+    takeSnapshot(primary);
     assertEquals(200, add());
     pair.stop(standby);
     assertEquals(300, add());
@@ -246,51 +239,67 @@ class ChangedServiceTest {
     mismatch.accept(mismatch.read().orElseThrow(), "a test");
     pair.start(primary);
     assertEquals(700, add()); // the first operation is in the snapshot, and keeps its result
-    pair.start(standby);
-    await("the standby's stop", () -> pair.failure(standby) != null);
-    assertInstanceOf(RepairNeededException.class, pair.failure(standby));
+    IoUtil.delete(pair.journal(standby).toFile(), false);
 
-    restart(standby, CHANGED);
+    pair.start(standby);
 
     await("the standby's fate", () -> pair.failure(standby) != null || pair.isWhole());
     assertNull(pair.failure(standby));
     pair.stop(primary);
     await("a failover", () -> pair.primary() == standby || pair.failure(standby) != null);
     assertEquals(900, add());
+    assertEquals("[100, gone 2 to 3, 700, 900]", received(standby, 900).toString());
   }
 
   @Test
-  void shouldPublishAcceptedResultsUnderANewLossEpoch() throws IOException {
+  void shouldPublishLaterResultsUnderANewLossEpoch() throws IOException {
     startCluster(1, UnaryOperator.identity());
-    long first = lossEpochOfFirstOutput(100);
+    assertEquals(List.of("100"), received(0, 100));
+    long first = lossEpoch;
     restart(0, EARLIER);
-    assertEquals(first, lossEpochOfFirstOutput(100));
+    assertEquals(List.of("100", "200"), received(0, add()));
+    assertEquals(first, lossEpoch);
 
     restart(0, CHANGED);
     awaitMismatch(0);
     MismatchFile mismatch = new MismatchFile(LocalDisk.INSTANCE, pair.journal(0));
     mismatch.accept(mismatch.read().orElseThrow(), "a test");
     pair.start(0);
-    long second = lossEpochOfFirstOutput(200);
+    assertEquals(List.of("gone 1 to 2", "600"), received(0, add()));
+    long second = lossEpoch;
     assertTrue(second > first);
 
+    takeSnapshot(0);
     restart(0, CHANGED);
-    assertEquals(second, lossEpochOfFirstOutput(200));
+    assertEquals(List.of("gone 1 to 2", "600", "800"), received(0, add()));
+    assertEquals(second, lossEpoch);
   }
 
-  private long lossEpochOfFirstOutput(long expected) {
-    add();
-    List<Long> sums = new ArrayList<>();
+  /** Subscribes from the start until an output has the given sum, and notes the loss epoch. */
+  private List<String> received(int node, long last) {
+    List<String> events = new ArrayList<>();
+    OutputListener listener =
+        new OutputListener() {
+          @Override
+          public void onOutput(Output output) {
+            events.add(Long.toString(output.buffer().getLong(output.offset())));
+          }
+
+          @Override
+          public boolean onGone(long from, long to) {
+            return events.add("gone " + from + " to " + to);
+          }
+        };
     FollowerContext context =
         new FollowerContext()
-            .settings(pair.settings(0))
+            .settings(pair.settings(node))
             .streamName("sums")
             .after(0, 0)
-            .listener(output -> sums.add(output.buffer().getLong(output.offset())));
+            .listener(listener);
     try (StreamFollower follower = StreamFollower.follow(context)) {
-      await("an output", follower::poll, () -> !sums.isEmpty());
-      assertEquals(expected, sums.get(0));
-      return follower.lossEpoch();
+      await("the last output", follower::poll, () -> events.contains(Long.toString(last)));
+      lossEpoch = follower.lossEpoch();
+      return events;
     }
   }
 

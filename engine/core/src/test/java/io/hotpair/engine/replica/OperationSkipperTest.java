@@ -52,6 +52,8 @@ class OperationSkipperTest implements StrictListener {
   private static final long SKIP_BONUS = 1000;
   private static final int OPERATIONS = 50;
 
+  private static final long SKIPPED = Long.MIN_VALUE;
+
   @TempDir private Path directory;
   private final NavigableSet<Long> poisoned = new ConcurrentSkipListSet<>();
   private final LongArrayList answers = new LongArrayList();
@@ -148,7 +150,7 @@ class OperationSkipperTest implements StrictListener {
 
     assertContinues(OPERATIONS, OPERATIONS);
     assertEquals(OPERATIONS + 2, answers.size());
-    assertEquals(0, answers.getLong(OPERATIONS), "a skipped operation has an empty answer");
+    assertEquals(SKIPPED, answers.getLong(OPERATIONS));
   }
 
   @Test
@@ -310,5 +312,10 @@ class OperationSkipperTest implements StrictListener {
   public void onAnswer(
       long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
     answers.addLong(length == 0 ? 0 : buffer.getLong(offset));
+  }
+
+  @Override
+  public void onSkipped(long clientSequence, long sequence, int nodeId) {
+    answers.addLong(SKIPPED);
   }
 }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.replica;
 
 import static io.hotpair.testing.Await.await;
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -24,6 +25,7 @@ import java.util.function.Supplier;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +38,7 @@ class PeerSnapshotInstanceTest {
   @TempDir private Path directory;
   private final List<WeakReference<Counter>> created = new CopyOnWriteArrayList<>();
   private final AtomicInteger restoresIntoUsed = new AtomicInteger();
+  private volatile boolean isUncleared;
   private final AtomicInteger inUse = new AtomicInteger();
 
   @ParameterizedTest
@@ -48,15 +51,7 @@ class PeerSnapshotInstanceTest {
             new PairHarness(directory, services, it -> pruning(it).with(Setting.THREADS, threads))
                 .startAll();
         HotpairClient client = pair.connect(load)) {
-      await("both nodes are hot", client::poll, pair::isWhole);
-      int standby = 1 - pair.primary();
-      load.offer(client, COUNT);
-      load.awaitAnswers(client);
-      await("the standby has a snapshot", client::poll, () -> pair.firstSequence(standby) > 1);
-      pair.stop(standby);
-      load.offer(client, 2 * COUNT);
-      load.awaitAnswers(client);
-      await("the primary prunes", client::poll, () -> pair.firstSequence(1 - standby) > 2 * COUNT);
+      int standby = leaveStandbyBehind(pair, client, load);
 
       int serving = created.size();
       pair.start(standby);
@@ -72,6 +67,42 @@ class PeerSnapshotInstanceTest {
       pair.stopInSameState(client);
     }
     assertEquals(0, inUse.get(), "every instance is discarded once");
+  }
+
+  @Test
+  void shouldStopIfAUsedInstanceKeepsStateAndJoinWithANewOne() throws IOException {
+    isUncleared = true;
+    TallyLoad load = new TallyLoad();
+    try (PairHarness pair =
+            new PairHarness(directory, Counter::new, PeerSnapshotInstanceTest::pruning).startAll();
+        HotpairClient client = pair.connect(load)) {
+      int standby = leaveStandbyBehind(pair, client, load);
+
+      pair.start(standby);
+      await("the standby's stop", client::poll, () -> pair.failure(standby) != null);
+      assertContains(pair.failure(standby).getMessage(), "kept part of its earlier state");
+
+      pair.stop(standby);
+      pair.start(standby);
+      await("the standby is hot again", client::poll, pair::isWhole);
+      load.offer(client, 100);
+      load.awaitAnswers(client);
+      pair.stopInSameState(client);
+    }
+  }
+
+  private static int leaveStandbyBehind(PairHarness pair, HotpairClient client, TallyLoad load)
+      throws IOException {
+    await("both nodes are hot", client::poll, pair::isWhole);
+    int standby = 1 - pair.primary();
+    load.offer(client, COUNT);
+    load.awaitAnswers(client);
+    await("the standby has a snapshot", client::poll, () -> pair.firstSequence(standby) > 1);
+    pair.stop(standby);
+    load.offer(client, 2 * COUNT);
+    load.awaitAnswers(client);
+    await("the primary prunes", client::poll, () -> pair.firstSequence(1 - standby) > 2 * COUNT);
+    return standby;
   }
 
   private boolean isCollected(int instance) {
@@ -137,7 +168,8 @@ class PeerSnapshotInstanceTest {
     @Override
     public void readSnapshot(SnapshotInput input) {
       restoresIntoUsed.addAndGet(count == 0 ? 0 : 1);
-      input.poll((buffer, offset, length) -> count = buffer.getLong(offset));
+      input.poll(
+          (buffer, offset, length) -> count = (isUncleared ? count : 0) + buffer.getLong(offset));
     }
 
     @Override

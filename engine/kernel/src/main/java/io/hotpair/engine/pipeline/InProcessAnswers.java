@@ -5,8 +5,8 @@ import org.agrona.DirectBuffer;
 
 /**
  * Receives the results of an in-process client's operations. Each operation that was submitted with
- * {@link InProcessIngress#commit} gets exactly one call of {@link #onAnswer}, {@link #onDropped} or
- * {@link #onUnknown}.
+ * {@link InProcessIngress#commit} gets exactly one call of {@link #onAnswer}, {@link #onNoAnswer},
+ * {@link #onSkipped}, {@link #onDropped} or {@link #onUnknown}.
  *
  * <p>The methods run on the apply thread and must not block. Once the replica has stopped, the
  * remaining calls may come from another thread.
@@ -51,11 +51,19 @@ public interface InProcessAnswers extends NamedSessionListener {
   default void onUnknown(long clientSequence) {}
 
   /**
-   * Called instead of {@link #onAnswer} when an answer from an earlier session with the same name
-   * cannot be redelivered. The operation was applied, but its answer is no longer cached or was too
-   * long for the cache. The default implementation does nothing.
+   * Called instead of {@link #onAnswer} when an operation was applied, but its answer is
+   * unavailable. Either the service has returned an impossible length, or the answer belongs to an
+   * earlier session with the same name, and is not cached. The default implementation does nothing.
    *
    * @param reason a human-readable explanation.
    */
   default void onNoAnswer(long clientSequence, String reason) {}
+
+  /**
+   * Called instead of {@link #onAnswer} when an operator has skipped the operation, because it made
+   * the service throw. It was not applied. The default implementation calls {@link #onDropped}.
+   */
+  default void onSkipped(long clientSequence) {
+    onDropped(clientSequence);
+  }
 }

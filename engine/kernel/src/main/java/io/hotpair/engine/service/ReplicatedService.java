@@ -53,8 +53,11 @@ public interface ReplicatedService {
 
   /**
    * Switches the service to another service version for all following records. Version 1 is active
-   * until the first call. Hotpair also calls this method before {@link #readSnapshot}, with the
-   * version that was active when the snapshot was taken. The default implementation does nothing.
+   * until the first call. The call may schedule timers and publish outputs, and {@link
+   * ServiceContext#timestampNs} has its time. The default implementation does nothing.
+   *
+   * <p>Hotpair also calls this method before {@link #readSnapshot}, with the version that was
+   * active when the snapshot was taken. It then discards the call's timers and outputs.
    *
    * @param version the version to use, at most {@link #rulesVersion}.
    */
@@ -238,8 +241,8 @@ public interface ReplicatedService {
    *
    * <p><b>Clear all state first, because the instance need not be new.</b> An embedded replica that
    * catches up reads its peer's snapshot into its running instance. {@code hotpair node} uses a new
-   * instance instead. {@code hotpair check}, the test kit, the drill and the simulator fail a
-   * service that keeps part of its earlier state.
+   * instance instead. The replica stops if it finds a difference. {@code hotpair check}, the test
+   * kit, the drill and the simulator fail a service that keeps part of its earlier state.
    *
    * @param input supplies the frames in the order in which they were written.
    * @throws IllegalArgumentException if the frames are not a snapshot of this service. The message

@@ -26,6 +26,14 @@ public interface ServiceContext {
   boolean cancelTimer(long correlationId);
 
   /**
+   * Returns the replicated time, in nanoseconds since 1970-01-01T00:00Z. It is the timestamp of the
+   * record that is being applied, or else of the last one. It is 0 before the first record.
+   */
+  default long timestampNs() {
+    throw new UnsupportedOperationException("this context has no time");
+  }
+
+  /**
    * Declares the service's public streams, and returns the object for publishing outputs. Call this
    * method once, in {@link ReplicatedService#onStart}.
    *
@@ -85,8 +93,8 @@ public interface ServiceContext {
    *
    * @return false if nothing has changed. The session has ended already, or belongs to an
    *     in-process client or a link.
-   * @throws IllegalStateException unless the current callback is for an operation, a timer or a
-   *     session.
+   * @throws IllegalStateException unless the current callback is for an operation, a timer, a
+   *     session or a service version.
    */
   default boolean closeSession(long sessionId) {
     return false;

@@ -1,7 +1,10 @@
 package io.hotpair.engine.recovery;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.hotpair.engine.client.AsyncClient;
 import io.hotpair.engine.client.AsyncClientContext;
+import io.hotpair.engine.client.NotAppliedException;
 import io.hotpair.engine.client.Response;
 import io.hotpair.engine.client.SessionInfo;
 import java.io.IOException;
@@ -24,6 +27,9 @@ final class Gateway implements AutoCloseable {
   private final List<Pending> pending = new ArrayList<>();
   private AsyncClient client;
   private long operations;
+
+  /** The record that the operator has skipped last. */
+  long skippedRecord;
 
   Gateway(Cluster cluster, ReferenceModel model) {
     this.cluster = cluster;
@@ -58,7 +64,13 @@ final class Gateway implements AutoCloseable {
   void awaitAnswers() throws IOException {
     for (Pending each : pending) {
       cluster.await("operation " + each.operation + " is answered", each.answer::isDone);
-      model.onAnswer(each.operation, each.answer.join());
+      if (each.operation < 0) {
+        NotAppliedException failure = (NotAppliedException) each.answer.exceptionNow();
+        assertEquals(NotAppliedException.Reason.SKIPPED, failure.reason());
+        model.onSkipped(each.operation, skippedRecord);
+      } else {
+        model.onAnswer(each.operation, each.answer.join());
+      }
     }
     pending.clear();
   }

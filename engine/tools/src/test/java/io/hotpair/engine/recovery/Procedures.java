@@ -245,7 +245,7 @@ final class Procedures {
     traffic.gateway.submitBurst(Traffic.BURST);
     traffic.gateway.submit(-cluster.build());
     traffic.gateway.submitBurst(Traffic.BURST);
-    skipFailedOperation();
+    traffic.gateway.skippedRecord = skipFailedOperation();
   }
 
   /** Waits until the service has thrown on every node. Returns the record that is skipped. */

@@ -26,7 +26,7 @@ final class ReferenceModel {
   /** The number of outputs that retention was entitled to delete. */
   private int expired;
 
-  /** Checks an answer, and adds its operation. A negative operation must have been skipped. */
+  /** Checks an answer, and adds its operation. */
   void onAnswer(long operation, Response answer) {
     assertEquals(entries.size() + 1, answer.clientSequence(), "the client sequence");
     assertTrue(answer.sequence() > lastSequence(), "a sequence number was used again");
@@ -38,6 +38,11 @@ final class ReferenceModel {
     check(answer);
   }
 
+  void onSkipped(long operation, long sequence) {
+    assertTrue(sequence > lastSequence(), "a sequence number was used again");
+    entries.add(new Entry(sequence, state(), operation));
+  }
+
   /** Checks what the cluster remembers of the client's name. */
   void onOpened(SessionInfo session) {
     assertEquals(entries.size(), session.lastClientSequence(), "the operations that survived");
@@ -46,7 +51,10 @@ final class ReferenceModel {
         "the generation went from " + generation + " to " + session.generation());
     generation = session.generation();
     assertEquals(
-        Math.min(entries.size(), Cluster.SESSION_WINDOW),
+        entries.reversed().stream()
+            .limit(Cluster.SESSION_WINDOW)
+            .filter(entry -> entry.operation >= 0)
+            .count(),
         session.cachedResponses().size(),
         "the number of cached answers");
     session.cachedResponses().forEach(this::check);
@@ -55,11 +63,7 @@ final class ReferenceModel {
   private void check(Response answer) {
     Entry entry = entries.get((int) answer.clientSequence() - 1);
     assertEquals(entry.sequence, answer.sequence(), "the sequence of " + answer);
-    if (entry.operation < 0) {
-      assertEquals(0, answer.bytes().length, "the length of a skipped operation's answer");
-    } else {
-      assertEquals(entry.state, answer.buffer().getLong(0), "the state in " + answer);
-    }
+    assertEquals(entry.state, answer.buffer().getLong(0), "the state in " + answer);
   }
 
   /** Forgets the operations after a record, and returns whether there were any. */

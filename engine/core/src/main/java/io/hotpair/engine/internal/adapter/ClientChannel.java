@@ -88,6 +88,8 @@ final class ClientChannel implements AnswerChannel {
       case TAKES_NOTHING, BACKLOG_BEFORE_OPENING -> AnswerStatus.TAKES_NOTHING;
       case SESSION_REFUSED -> AnswerStatus.SESSION_REFUSED;
       case NO_ANSWER -> AnswerStatus.NO_ANSWER;
+      case SKIPPED -> AnswerStatus.SKIPPED;
+      case NAME_TIME -> AnswerStatus.NAME_TIME;
       case QUERY_ANSWERED -> AnswerStatus.QUERY_ANSWERED;
       case QUERY_POSITION -> AnswerStatus.QUERY_POSITION;
       case QUERY_REFUSED -> AnswerStatus.QUERY_REFUSED;

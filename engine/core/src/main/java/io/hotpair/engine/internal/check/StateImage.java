@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -18,7 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** The frames of a snapshot in a temporary file, because a state may fill most of the heap. */
 final class StateImage {
   private final Path file;
-  private final long[] byteCounts = new long[1 << Byte.SIZE];
+  private final ByteCounts byteCounts = new ByteCounts();
   private long frames;
 
   StateImage(Path file, Consumer<SnapshotOutput> writer) throws IOException {
@@ -31,9 +30,7 @@ final class StateImage {
   private void add(DataOutputStream out, DirectBuffer buffer, int offset, int length) {
     byte[] frame = new byte[length];
     buffer.getBytes(offset, frame);
-    for (byte value : frame) {
-      byteCounts[Byte.toUnsignedInt(value)]++;
-    }
+    byteCounts.add(buffer, offset, length);
     frames++;
     try {
       out.writeInt(length);
@@ -68,11 +65,11 @@ final class StateImage {
 
   /** Ignores the order of the bytes, because a hash map's order depends on its history. */
   boolean hasSameBytesAs(StateImage other) {
-    return Arrays.equals(byteCounts, other.byteCounts);
+    return byteCounts.isSameAs(other.byteCounts);
   }
 
   long length() {
-    return Arrays.stream(byteCounts).sum();
+    return byteCounts.total();
   }
 
   void delete() throws IOException {

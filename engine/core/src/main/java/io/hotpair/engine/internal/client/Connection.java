@@ -32,6 +32,12 @@ public interface Connection extends AutoCloseable {
   /** Returns the generation with which the open name was created, or 0 if that is unknown. */
   long firstGeneration();
 
+  /**
+   * Returns a replicated time by which the open name's operations before the last window were
+   * applied, or 0 if that is unknown.
+   */
+  long windowStartNs();
+
   /** See {@link io.hotpair.engine.client.HotpairClient#silenceNs}. */
   long silenceNs();
 

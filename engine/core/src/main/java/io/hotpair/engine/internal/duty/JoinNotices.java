@@ -77,8 +77,8 @@ final class JoinNotices {
           SNAPSHOTS,
           STATE
               + "It fetches one snapshot after another, because the primary prunes the later"
-              + " records too soon. Raise hotpair.retention.hold.records on the primary, or reduce"
-              + " the clients' load until this node has joined.");
+              + " records too soon. Free space on the primary's disk, raise its"
+              + " hotpair.retention.hold.records, or reduce the clients' load until this node has joined.");
     }
   }
 

@@ -20,8 +20,9 @@ import java.util.concurrent.TimeUnit;
  * @param policy what happens to old journal segments.
  * @param archive the directory for archived segments, or null.
  * @param historyBytes the greatest size of the history, or 0 if only the free space limits it.
- * @param holdRecords the maximum number of records that are kept for a joining replica.
+ * @param holdRecords the number of records that are kept for a joining replica without progress.
  * @param diskLowBytes the free disk space below which intake is paused.
+ * @param comparesBytes whether to compare the snapshots of a service without a digest (S12).
  */
 public record SnapshotSettings(
     SnapshotSchedule schedule,
@@ -32,7 +33,8 @@ public record SnapshotSettings(
     Path archive,
     long historyBytes,
     long holdRecords,
-    long diskLowBytes) {
+    long diskLowBytes,
+    boolean comparesBytes) {
   private static final int UNPACED = 100;
   private static final int DRIVER_THREADS = 3;
 
@@ -118,6 +120,7 @@ public record SnapshotSettings(
         policy == RetentionPolicy.ARCHIVE ? Path.of(archive) : null,
         settings.getLong(Setting.RETENTION_BYTES),
         settings.getLong(Setting.RETENTION_HOLD_RECORDS),
-        settings.getLong(Setting.DISK_LOW_BYTES));
+        settings.getLong(Setting.DISK_LOW_BYTES),
+        settings.getBoolean(Setting.SNAPSHOT_COMPARE));
   }
 }

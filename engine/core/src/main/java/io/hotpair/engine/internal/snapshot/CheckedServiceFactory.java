@@ -112,10 +112,10 @@ public final class CheckedServiceFactory implements Supplier<ReplicatedService> 
   }
 
   /** Returns how the replica reads a peer's snapshot (S8). Call this after {@link #launch}. */
-  public StateRestorer restorer() {
+  public StateRestorer restorer(StateRestorer inPlace) {
     return isOfCommand() && ownsServing.get()
         ? StateRestorer.intoNew(this::replaceServing)
-        : StateRestorer.IN_PLACE;
+        : inPlace;
   }
 
   /** Returns whether one of Hotpair's commands runs the service, and so owns the JVM. */

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.engine.service.ForwardingService;
 import io.hotpair.engine.service.ReplicatedService;
 import java.lang.reflect.Proxy;
 import java.util.function.Function;
@@ -49,8 +50,11 @@ public final class ServiceInstances {
       type = type.getSuperclass();
     }
     try {
-      return !Proxy.isProxyClass(type)
-          && type.getMethod("onInstanceDiscarded").getDeclaringClass() != ReplicatedService.class;
+      Class<?> declaring = type.getMethod("onInstanceDiscarded").getDeclaringClass();
+      if (declaring == ForwardingService.class) {
+        return freesItself(((ForwardingService) service).delegate());
+      }
+      return !Proxy.isProxyClass(type) && declaring != ReplicatedService.class;
     } catch (NoSuchMethodException | LinkageError e) {
       return false; // another method may refer to an optional library
     }

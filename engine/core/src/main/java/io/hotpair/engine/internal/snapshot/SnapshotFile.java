@@ -151,6 +151,7 @@ public final class SnapshotFile implements StateSnapshot {
     try (FrameReader reader = new FrameReader(disk, path)) {
       reader.next();
       HostFailure failure = new HostFailure();
+      state.restoringAt(header.timestampNs());
       try {
         state.readSnapshot(input(reader, pacer, failure));
       } finally {

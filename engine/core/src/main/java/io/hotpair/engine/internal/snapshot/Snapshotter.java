@@ -1,10 +1,13 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.internal.check.ByteCounts;
 import io.hotpair.engine.internal.host.OutOfMemory;
 import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.state.CorruptSnapshotException;
+import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
+import io.hotpair.engine.kernel.state.StateSnapshot;
 import io.hotpair.engine.service.ReplicatedService;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,8 +66,13 @@ public final class Snapshotter {
    * The state machine of which snapshots are taken.
    *
    * @param services a supplier of new, empty instances of the service
+   * @param comparesBytes whether to compare the snapshots of a service without a digest (S12)
    */
-  public record Subject(Supplier<ReplicatedService> services, String cluster, int sessionWindow) {}
+  public record Subject(
+      Supplier<ReplicatedService> services,
+      String cluster,
+      int sessionWindow,
+      boolean comparesBytes) {}
 
   /** {@code heap} must have been created before the serving instance had any state. */
   public Snapshotter(
@@ -181,6 +189,8 @@ public final class Snapshotter {
     Path draft = store.writeDraft(header, instance.get().state(), pace);
     try {
       SnapshotFile trial = store.verify(draft, pace);
+      boolean isCompared = subject.comparesBytes() && instance.get().state().lacksDigest();
+      ByteCounts written = isCompared ? countBytes(pace) : null;
       // A young cluster has no live digest yet, so this instance stands in for the live state.
       if (goalDigest == JournalSource.NO_DIGEST) {
         while (position() < goal) {
@@ -193,8 +203,40 @@ public final class Snapshotter {
       instance.discard();
       createInstance();
       instance.get().restore(trial, pace);
+      if (written != null && !written.isSameAs(countBytes(pace))) {
+        throw new RejectedSnapshotException(
+            draft,
+            "is not what an instance writes after reading it, so readSnapshot loses or changes state. If the difference is harmless, add digest(), or set hotpair.snapshot.compare = false",
+            null);
+      }
     } finally {
       store.deleteQuietly(draft);
+    }
+  }
+
+  private ByteCounts countBytes(Pacer pace) {
+    return ByteCounts.of(instance.get().state()::writeServiceSnapshot, pace::onWork);
+  }
+
+  /**
+   * Compares a used instance that has just read a snapshot with a new one (S12).
+   *
+   * @throws SnapshotException if they differ, or the heap has no room for the new one
+   */
+  public void requireSameAsNew(ReplicatedState used, StateSnapshot snapshot) {
+    forget();
+    proof.onInstanceLost(false);
+    heap.requireRoom(store.newest().length());
+    try {
+      createInstance();
+      snapshot.restore(instance.get().state());
+      Pacer pace = guarded.unlimited();
+      if (!countBytes(pace).isSameAs(ByteCounts.of(used::writeServiceSnapshot, pace::onWork))) {
+        throw new SnapshotException(
+            "the instance has kept part of its earlier state. Clear all state at the start of readSnapshot");
+      }
+    } finally {
+      forget();
     }
   }
 

@@ -12,7 +12,6 @@ import io.hotpair.engine.kernel.state.CorruptSnapshotException;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
-import io.hotpair.journal.directory.SetAside;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.SkipTable;
@@ -27,26 +26,24 @@ import java.util.regex.Pattern;
  * Takes a node out of a history that the cluster has abandoned, and keeps what both histories share
  * (R6). The running node only writes the file {@value #PENDING_NAME}. Its next launch copies all
  * files aside, because they may be the only record of acknowledged operations (R3), and then
- * removes what follows the last shared record. A launch repeats those steps until it has renamed
+ * removes what follows the last shared record. A launch repeats those steps until it has deleted
  * the file.
  */
 final class AbandonedHistory {
   static final String PENDING_NAME = "DIVERGED";
-  static final String DONE_NAME = "ABANDONED";
 
-  private static final Pattern FORM = Pattern.compile("(\\d{1,18}) (\\d{1,18}) (\\d{1,18}) (\\S+)");
+  private static final Pattern FORM = Pattern.compile("(\\d{1,18}) (\\d{1,18}) (\\d{1,18}) \\S+");
 
   private final StoragePlan plan;
   private final StoragePort port;
   private final Disk disk;
 
   /**
-   * The content of either file.
+   * The content of the file.
    *
    * @param end the last record of the abandoned history
-   * @param copy the name of its directory in {@code given-up}
    */
-  private record Divergence(long sharedTo, Position end, String copy) {}
+  private record Divergence(long sharedTo, Position end) {}
 
   AbandonedHistory(StoragePlan plan, StoragePort port) {
     this.plan = plan;
@@ -96,7 +93,7 @@ final class AbandonedHistory {
   /** Removes what {@link #leave} has named. Call this directly after opening the journal. */
   void truncateIfDue(Journal journal) {
     try {
-      Optional<Divergence> pending = read(PENDING_NAME);
+      Optional<Divergence> pending = readPending();
       if (pending.isEmpty()) {
         return;
       }
@@ -105,7 +102,7 @@ final class AbandonedHistory {
           && journal.lastSequence() <= pending.get().end().sequence()) {
         truncate(journal, Math.min(pending.get().sharedTo(), journal.lastSequence()));
       }
-      disk.rename(file(PENDING_NAME), file(DONE_NAME));
+      disk.deleteDurably(file(PENDING_NAME));
     } catch (IOException e) {
       throw new JournalException("the files in " + plan.directory() + " cannot be used: " + e, e);
     }
@@ -187,26 +184,15 @@ final class AbandonedHistory {
     }
   }
 
-  /** Returns the end of the history that the node has left last, if its copy still exists. */
-  Position lastEnd() {
-    try {
-      return read(DONE_NAME)
-          .filter(done -> disk.exists(file(SetAside.DIRECTORY_NAME).resolve(done.copy())))
-          .map(Divergence::end)
-          .orElse(Position.START);
-    } catch (IOException e) {
-      return Position.START; // this only informs an operator, and must not stop the node
-    }
-  }
-
   /** A damaged file counts as missing, because the next alignment finds the divergence again. */
-  private Optional<Divergence> read(String name) throws IOException {
-    Matcher parts = FORM.matcher(disk.exists(file(name)) ? disk.readText(file(name)) : "");
+  private Optional<Divergence> readPending() throws IOException {
+    Path file = file(PENDING_NAME);
+    Matcher parts = FORM.matcher(disk.exists(file) ? disk.readText(file) : "");
     if (!parts.matches()) {
       return Optional.empty();
     }
     Position end = new Position(Long.parseLong(parts.group(2)), Long.parseLong(parts.group(3)));
-    return Optional.of(new Divergence(Long.parseLong(parts.group(1)), end, parts.group(4)));
+    return Optional.of(new Divergence(Long.parseLong(parts.group(1)), end));
   }
 
   private Path file(String name) {

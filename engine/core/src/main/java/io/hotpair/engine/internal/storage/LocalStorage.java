@@ -9,7 +9,9 @@ import io.hotpair.engine.internal.snapshot.JvmHeap;
 import io.hotpair.engine.internal.snapshot.LocalDisk;
 import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.status.ServiceBuild;
+import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.journal.directory.SetAside;
+import io.hotpair.journal.directory.SetAsideEnd;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.journal.writer.SegmentedJournal;
 import io.hotpair.transport.driver.MediaDriverLauncher;
@@ -100,6 +102,12 @@ public final class LocalStorage implements StoragePort {
   @Override
   public Path copyAside(List<String> besides) {
     return SetAside.orderCopy(settings.directory, besides);
+  }
+
+  @Override
+  public Position longestSetAside() {
+    SetAsideEnd end = SetAsideEnd.longestIn(settings.directory);
+    return new Position(end.epoch(), end.sequence());
   }
 
   @Override

@@ -20,7 +20,8 @@ public final class MismatchFile {
 
   private static final String ACCEPTED = "accepted ";
   private static final Pattern FORM =
-      Pattern.compile("(\\w+) (\\d{1,18}) (\\S+)\n(?:" + ACCEPTED + "(.*))?", Pattern.DOTALL);
+      Pattern.compile(
+          "(\\w+) (\\d{1,18}) (\\d{1,18}) (\\S+)\n(?:" + ACCEPTED + "(.*))?", Pattern.DOTALL);
 
   private final Disk disk;
   private final Path file;
@@ -29,13 +30,16 @@ public final class MismatchFile {
    * A mismatch.
    *
    * @param id identifies the record, both results and the build, so a decision fits no other (I5)
+   * @param matchedTo the last record up to which the results are known to be unchanged
    * @param acceptedWhy the operator's reason for accepting the new results, or null
    */
-  public record Mismatch(String id, long sequence, String build, @Nullable String acceptedWhy) {
+  public record Mismatch(
+      String id, long matchedTo, long sequence, String build, @Nullable String acceptedWhy) {
     static Mismatch of(ReplayMismatchException found, String build) {
       long hash =
           Digest.of(found.sequence() + " " + found.stored() + " " + found.replayed() + " " + build);
-      return new Mismatch(HexFormat.of().toHexDigits(hash), found.sequence(), build, null);
+      return new Mismatch(
+          HexFormat.of().toHexDigits(hash), found.matchedTo(), found.sequence(), build, null);
     }
   }
 
@@ -50,7 +54,11 @@ public final class MismatchFile {
     return parts.matches()
         ? Optional.of(
             new Mismatch(
-                parts.group(1), Long.parseLong(parts.group(2)), parts.group(3), parts.group(4)))
+                parts.group(1),
+                Long.parseLong(parts.group(2)),
+                Long.parseLong(parts.group(3)),
+                parts.group(4),
+                parts.group(5)))
         : Optional.empty();
   }
 
@@ -67,7 +75,14 @@ public final class MismatchFile {
   }
 
   private static String line(Mismatch mismatch) {
-    return mismatch.id() + " " + mismatch.sequence() + " " + mismatch.build() + "\n";
+    return mismatch.id()
+        + " "
+        + mismatch.matchedTo()
+        + " "
+        + mismatch.sequence()
+        + " "
+        + mismatch.build()
+        + "\n";
   }
 
   void delete() throws IOException {

@@ -21,6 +21,7 @@ public final class NodeDigests {
   private final Journal journal;
   private final DigestFile file;
   private final ReplayMismatches mismatches;
+  private long differedAt;
   private long storedSequence;
   private long lastApplied;
   private long nextNs;
@@ -43,16 +44,19 @@ public final class NodeDigests {
    */
   void start(Node node, Runnable onAccepted) {
     long lastEpoch = journal.epochs().lastEpoch();
-    mismatches
-        .onLaunch(file, onAccepted)
-        .ifPresent(sequence -> node.lossEpoch().onResultsReplaced(sequence, lastEpoch));
+    differedAt =
+        mismatches.onLaunch(
+            file,
+            onAccepted,
+            (matchedTo, sequence) ->
+                node.lossEpoch().onResultsReplaced(matchedTo, sequence, lastEpoch));
     List<StoredDigest> stored = List.of();
     try {
       stored = file.entries();
     } catch (IOException e) {
       plan.log().event("digestsNotRead", "why", e.toString()); // like missing ones, no mismatch
     }
-    node.compareReplayWith(stored);
+    node.compareReplayWith(stored, differedAt);
   }
 
   /** Stores the digest that the previous call has requested, and requests the next if it is due. */
@@ -93,7 +97,9 @@ public final class NodeDigests {
   }
 
   private void forgetMismatch(Node node) {
-    mismatches.onConfirmed();
+    if (node.applied() >= differedAt) { // a repair removes the digests, but proves nothing
+      mismatches.onConfirmed();
+    }
     if (!node.lossEpoch().isReplacementUnreported()) {
       mismatches.onLossReported();
     }

@@ -25,6 +25,7 @@ import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
+import io.hotpair.engine.kernel.state.StateRestorer;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.directory.DiskLayout;
 import io.hotpair.journal.writer.SegmentedJournal;
@@ -43,6 +44,7 @@ public final class NodeSnapshots implements AutoCloseable {
 
   private final StoragePlan plan;
   private final NanoClock clock;
+  private final Disk disk;
   private final SegmentedJournal journal;
   private final SnapshotSettings settings;
   private final String cluster;
@@ -77,6 +79,7 @@ public final class NodeSnapshots implements AutoCloseable {
     this.journal = journal;
     settings = plan.snapshots();
     clock = port.clock();
+    disk = port.disk();
     nextNs = clock.nanoTime();
     cluster = plan.cluster();
     store = new SnapshotStore(port.disk(), plan.directory(), plan.capacities());
@@ -96,7 +99,7 @@ public final class NodeSnapshots implements AutoCloseable {
     logDirectories = DiskLayout.ofLogs(plan.directory());
     budget =
         new HistoryBudget(
-            () -> spareBytes(port.disk()),
+            this::spareBytes,
             settings.historyBytes(),
             plan.capacities().get(Capacity.LEAST_HISTORY_BYTES),
             clock);
@@ -109,7 +112,7 @@ public final class NodeSnapshots implements AutoCloseable {
   }
 
   /** The parts of the history may be on several disks, of which the fullest counts. */
-  private long spareBytes(Disk disk) {
+  private long spareBytes() {
     long freeBytes = disk.freeBytes(store.directory());
     for (Path directory : logDirectories) {
       freeBytes = Math.min(freeBytes, disk.freeBytes(directory));
@@ -185,7 +188,8 @@ public final class NodeSnapshots implements AutoCloseable {
     }
 
     isReplayUnconfirmed = node::isReplayUnconfirmed;
-    var subject = new Snapshotter.Subject(factory, cluster, plan.sessionWindow());
+    var subject =
+        new Snapshotter.Subject(factory, cluster, plan.sessionWindow(), settings.comparesBytes());
     SnapshotProof proof = new SnapshotProof(store, events, clock);
     snapshotter =
         new Snapshotter(store, new LiveJournal(journal, node), subject, pacer, heap, proof);
@@ -204,13 +208,45 @@ public final class NodeSnapshots implements AutoCloseable {
             clock);
   }
 
+  /**
+   * Returns a restorer that keeps the instance, and stops the node unless it then equals a new one
+   * (S12).
+   */
+  public StateRestorer checkedInPlace() {
+    return (snapshot, state) -> {
+      boolean wasUsed = state.isUsed();
+      snapshot.restore(state);
+      if (!wasUsed || !settings.comparesBytes() || !state.lacksDigest()) {
+        return;
+      }
+      try {
+        if (snapshotter == null) {
+          throw new SnapshotException("the replica has no service factory");
+        }
+        snapshotter.requireSameAsNew(state, snapshot);
+      } catch (SnapshotException | OutOfMemoryError e) {
+        throw new SnapshotException(
+            "This node has stopped, and nothing is lost. It has read the primary's snapshot into a used instance without digest(), and cannot confirm the result. Launch it again with a new instance. Cause: "
+                + SnapshotException.describe(e),
+            e);
+      }
+    };
+  }
+
   /** Only an explicit policy gives up records for a snapshot that no proof has tested. */
   private long heldFrom(Node node, SnapshotProof proof) {
     if (settings.policy() == RetentionPolicy.KEEP
         || (settings.policy() == RetentionPolicy.SPACE && proof.isWaived())) {
       return Retention.KEEP_ALL;
     }
-    return Math.max(node.heldFrom(), journal.lastSequence() - settings.holdRecords());
+    long bounded = Math.max(node.heldFrom(), journal.lastSequence() - settings.holdRecords());
+    long advancing = node.advancingFrom();
+    return advancing < bounded && hasRoomToHold() ? advancing : bounded;
+  }
+
+  /** A join must never pause the intake, or prevent the snapshot that its successor needs. */
+  private boolean hasRoomToHold() {
+    return spareBytes() > settings.diskLowBytes() + 2 * store.newest().length();
   }
 
   private int factor(SharedRole shared) {
@@ -242,8 +278,8 @@ public final class NodeSnapshots implements AutoCloseable {
   public int doWork() {
     pulse.beat();
     int work = transfers.work();
+    onInstallation();
     if (keeper == null) {
-      deleteSuperseded();
       return work;
     }
     // A copy of outputs relies on this thread to watch the free space, so no long step may begin.
@@ -251,11 +287,6 @@ public final class NodeSnapshots implements AutoCloseable {
         || transfers.isCopyingOutputs()
         || clock.nanoTime() - nextNs < 0) {
       return work;
-    }
-    long sequence = installed;
-    if (sequence > 0) {
-      installed = 0;
-      keeper.onInstalled(sequence);
     }
     if (settings.policy() == RetentionPolicy.SPACE && budget.isDue(HistoryBudget.Part.JOURNAL)) {
       keeper.requestCleanup();
@@ -266,16 +297,18 @@ public final class NodeSnapshots implements AutoCloseable {
   }
 
   /**
-   * Bounds the snapshots of a node that only installs them, and so has no {@link Retention}. That
-   * needs no proof, because the journal no longer continues any but the last one installed.
+   * Bounds the snapshots of a node that installs one after another. That needs no proof, because
+   * the journal no longer continues any but the last one installed.
    */
-  private void deleteSuperseded() {
-    assert keeper == null : "a node that takes snapshots deletes them only after a proof (S3)";
+  private void onInstallation() {
     long sequence = installed;
     if (sequence == 0) {
       return;
     }
     installed = 0;
+    if (keeper != null) {
+      keeper.onInstalled(sequence);
+    }
     try {
       store.list().stream()
           .filter(entry -> entry.sequence() < sequence)

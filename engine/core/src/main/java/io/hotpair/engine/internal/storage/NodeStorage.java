@@ -157,9 +157,12 @@ public final class NodeStorage implements AutoCloseable {
     return journal.lastSequence() > (base == null ? 0 : base.sequence());
   }
 
-  /** Returns the last record of a history that this node has set aside, or the start (R6). */
+  /**
+   * Returns the last record of the longest history that this node has set aside, or the start
+   * (S10).
+   */
   public Position abandonedEnd() {
-    return new AbandonedHistory(plan, port).lastEnd();
+    return port.longestSetAside();
   }
 
   public NodeSnapshots snapshots() {

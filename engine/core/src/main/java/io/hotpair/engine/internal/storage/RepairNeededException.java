@@ -4,8 +4,8 @@ import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.kernel.node.membership.RepairTrigger;
 
 /**
- * Thrown when a running node stops because its files are corrupt, or its replay has differed from
- * them. The next launch repairs the files.
+ * Thrown when a running node stops because its files are corrupt. The next launch repairs the
+ * files.
  */
 public final class RepairNeededException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -25,16 +25,6 @@ public final class RepairNeededException extends RuntimeException {
                 + corruption.getMessage()),
         corruption);
     this.isFatal = isFatal;
-  }
-
-  private RepairNeededException(String message, Throwable cause) {
-    super(message, cause);
-    isFatal = false;
-  }
-
-  /** Creates the exception for a cause other than corruption. */
-  static RepairNeededException withMessage(String message, Throwable cause) {
-    return new RepairNeededException(message, cause);
   }
 
   public boolean isFatal() {

@@ -181,8 +181,8 @@ final class StorageHealth {
             NoticeCode.STORAGE_CORRUPT,
             CORRUPTION_NOTICE,
             "A file of this node is corrupt, and a restart may fail. The node keeps serving until"
-                + " another node can take over, and then stops for repair. Make sure that the"
-                + " other node is running. Cause: "
+                + " another node has taken over, and then stops for repair. Make sure that the"
+                + " other node and the watchdog are running. Cause: "
                 + corruption.getMessage());
   }
 

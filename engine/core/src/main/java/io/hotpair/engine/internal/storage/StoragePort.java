@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.storage;
 import io.hotpair.engine.internal.snapshot.Disk;
 import io.hotpair.engine.internal.snapshot.Heap;
 import io.hotpair.engine.internal.snapshot.Pacer;
+import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.journal.writer.SegmentedJournal;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,6 +51,11 @@ public interface StoragePort {
 
   /** Like {@link #setAside} for the open journal, but the files will also stay where they are. */
   Path copyAside(List<String> besides);
+
+  /** Returns the last record of the longest journal that was set aside, or the start. */
+  default Position longestSetAside() {
+    return Position.START;
+  }
 
   /**
    * Like {@link #setAside} for the closed journal, but only if the cluster is found to serve

@@ -29,16 +29,12 @@ public final class StorageRepair {
   private static final String FATAL = "fatal\n";
 
   private static final long MAX_SILENCE_NS = TimeUnit.SECONDS.toNanos(1);
-  private static final long PRIMARY_DELAY_NS = TimeUnit.SECONDS.toNanos(3);
+  private static final long ROUND_NS = TimeUnit.SECONDS.toNanos(3);
   private static final String NOTICE = "repaired";
 
   /** What derives from the journal, and is therefore set aside with it. */
   private static final List<String> DERIVED =
-      List.of(
-          SnapshotStore.DIRECTORY_NAME,
-          NodeStorage.OUTPUTS_NAME,
-          DigestFile.NAME,
-          MismatchFile.NAME);
+      List.of(SnapshotStore.DIRECTORY_NAME, NodeStorage.OUTPUTS_NAME, DigestFile.NAME);
 
   private final StoragePlan plan;
   private final StoragePort port;
@@ -60,7 +56,6 @@ public final class StorageRepair {
    */
   public NodeStorage open() {
     readRequest().ifPresent(this::serveRequest);
-    new ReplayMismatches(plan, port).repairIfDue(DERIVED);
     try {
       return new NodeStorage(plan, port);
     } catch (RuntimeException e) {
@@ -76,7 +71,7 @@ public final class StorageRepair {
 
   /** Returns the rule that stops the running node when its files need a repair. */
   public static RepairTrigger trigger(Node node, NodeStorage files) {
-    return new RepairTrigger(node.protocol(), files::corruption, MAX_SILENCE_NS, PRIMARY_DELAY_NS);
+    return new RepairTrigger(node.protocol(), files::corruption, MAX_SILENCE_NS, ROUND_NS);
   }
 
   /** Returns the failure to report. If it is corruption, asks the next launch for a repair. */

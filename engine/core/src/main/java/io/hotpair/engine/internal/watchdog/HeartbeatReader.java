@@ -21,6 +21,7 @@ final class HeartbeatReader {
         .journal(heartbeat.lastEpoch(), heartbeat.held())
         .appended(heartbeat.appended())
         .complete(heartbeat.complete())
+        .leaving(heartbeat.isLeaving() == 1)
         .progress(heartbeat.committed(), heartbeat.applied())
         .follows(heartbeat.registerId(), heartbeat.ownVersion())
         .timeline(timeline.decode(heartbeat, HeartbeatDecoder::timeline))

@@ -57,6 +57,14 @@ record GuardedAnswers(InProcessAnswers answers, EventLog log) implements InProce
   }
 
   @Override
+  public void onSkipped(long clientSequence) {
+    guard(
+        "onSkipped",
+        "Operation " + clientSequence + " had no effect",
+        () -> answers.onSkipped(clientSequence));
+  }
+
+  @Override
   public void onNameOpened(NamedSession session) {
     guard("onNameOpened", "The name is open", () -> answers.onNameOpened(session));
   }

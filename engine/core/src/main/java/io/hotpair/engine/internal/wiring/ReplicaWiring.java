@@ -60,6 +60,7 @@ import io.hotpair.engine.kernel.node.ports.NodeSettings;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.kernel.state.LinkSession;
+import io.hotpair.engine.kernel.state.StateRestorer;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
 import io.hotpair.engine.pipeline.NamedIngress;
@@ -166,6 +167,13 @@ public final class ReplicaWiring {
 
   public Node node() {
     return node;
+  }
+
+  /** Returns how the node reads a peer's snapshot (S8, S12). */
+  public StateRestorer restorer() {
+    StateRestorer inPlace = files.snapshots().checkedInPlace();
+    CheckedServiceFactory factory = plan.application().factory();
+    return factory == null ? inPlace : factory.restorer(inPlace);
   }
 
   public MediaDriverLauncher driver() {

@@ -63,7 +63,7 @@ class DamagedStorageTest {
             directory,
             PublishingNode.CLUSTER,
             PublishingNode.WINDOW,
-            new SnapshotSettings(never, 1, 100, 2, RetentionPolicy.DELETE, null, 0, 0, 0),
+            new SnapshotSettings(never, 1, 100, 2, RetentionPolicy.DELETE, null, 0, 0, 0, true),
             new OutputLimits(1 << 30, 1 << 30, false),
             () -> PublishingNode.Publisher.NAME,
             new CheckedServiceFactory(PublishingNode.Publisher::new),

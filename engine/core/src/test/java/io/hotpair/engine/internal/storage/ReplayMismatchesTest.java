@@ -12,8 +12,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.snapshot.BaselineFile;
 import io.hotpair.engine.internal.snapshot.LocalDisk;
+import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.pipeline.ReplayMismatchException;
+import io.hotpair.engine.kernel.state.ReplacedRecords;
 import io.hotpair.journal.JournalException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -105,6 +106,9 @@ class ReplayMismatchesTest {
     assertEquals(0, host.node.lossEpoch().stated(), "no other build hides the new results");
     host.lead();
     assertEquals(host.files.journal().epochs().lastEpoch(), host.node.lossEpoch().stated());
+    assertEquals(
+        List.of(new ReplacedRecords.Range(snapshot + 1, snapshot + 2)),
+        host.node.lossEpoch().replaced().ranges());
     host.files.digests().onDuty(host.node);
     assertFalse(Files.exists(host.directory.resolve("REPLACED")));
 
@@ -145,47 +149,30 @@ class ReplayMismatchesTest {
   }
 
   @Test
-  void shouldRepairABuildOnlyOnceAndOnlyWhileAPeerServes() {
-    host.launch("changed", 2);
-    assertInstanceOf(RepairNeededException.class, failureOf(host::join));
-    host.launch("changed", 2);
-    assertEquals(snapshot + 2, host.files.journal().lastSequence());
-
+  void shouldNotRepairAMismatchEvenIfAPeerServes() {
     host.isPeerServing = true;
-    host.launch("changed", 2);
-    assertEquals(0, host.files.journal().lastSequence());
-    assertTrue(host.events.contains("repairing"));
+    for (int launch = 0; launch < 2; launch++) {
+      host.launch("changed", 2);
 
-    host.lead();
-    storeDigestAfter(1);
-    long last = host.node.applied();
-    host.launch("changed", 3);
-    assertInstanceOf(ReplayMismatchException.class, failureOf(host::join));
-    host.launch("changed", 3);
-    assertEquals(last, host.files.journal().lastSequence());
+      assertInstanceOf(ReplayMismatchException.class, failureOf(host::join));
+      assertEquals(snapshot + 2, host.files.journal().lastSequence());
+    }
   }
 
   @Test
-  void shouldWarnOfARepairWhileItsBuildRunsAndIsListed() throws IOException {
-    Path list = host.directory.resolve("REPAIRED-BUILDS");
-    List<String> builds = IntStream.rangeClosed(0, 64).mapToObj(n -> "build" + n).toList();
-    Files.write(list, builds.subList(0, 64));
-    host.launch("build64", 2);
+  void shouldRememberAMismatchAcrossARepairOfCorruptFiles() throws IOException {
+    host.launch("changed", 2);
     failureOf(host::join);
+    long last = host.files.journal().lastSequence();
+    host.repair.onFailure(new RepairNeededException(new IOException("corrupt"), false));
     host.isPeerServing = true;
-    host.launch("build64", 2);
-    assertEquals(builds.subList(1, 65), Files.readAllLines(list));
 
-    host.launch("earlier", 1);
-    assertEquals(List.of(), host.noticeCodes());
-
-    host.launch("build64", 2);
+    host.launch("changed", 2);
     host.files.digests().onDuty(host.node);
-    assertEquals(List.of(NoticeCode.REPLAY_REPAIRED), host.noticeCodes());
 
-    Files.delete(list);
-    host.files.digests().onDuty(host.node);
-    assertEquals(List.of(), host.noticeCodes());
+    assertEquals(0, host.files.journal().lastSequence());
+    assertEquals(new Position(1, last), host.files.abandonedEnd());
+    assertEquals(snapshot + 1, stored().sequence());
   }
 
   @Test

@@ -121,7 +121,7 @@ final class StoredNode implements AutoCloseable {
         directory,
         plan.cluster(),
         plan.sessionWindow(),
-        new SnapshotSettings(schedule, 1, 100, 2, RetentionPolicy.DELETE, null, 0, 0, 0),
+        new SnapshotSettings(schedule, 1, 100, 2, RetentionPolicy.DELETE, null, 0, 0, 0, true),
         plan.outputs(),
         plan.service(),
         hasFactory ? new CheckedServiceFactory(() -> new SummingService(step)) : null,

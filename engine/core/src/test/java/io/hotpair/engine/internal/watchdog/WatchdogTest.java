@@ -42,6 +42,7 @@ class WatchdogTest {
   private static final long BEAT_NS = 100_000;
 
   @TempDir private Path directory;
+  private long firstEpoch;
   private final List<HeartbeatingNode> nodes = new ArrayList<>();
   private WatchdogRig rig;
   private long beatAtNs;
@@ -87,13 +88,13 @@ class WatchdogTest {
     beatAtNs = isBeat ? System.nanoTime() : beatAtNs;
   }
 
-  private static View view(
+  private View view(
       long version, long epoch, HeartbeatingNode primary, HeartbeatingNode... others) {
     List<Member> members = new ArrayList<>(List.of(new Member(primary.id, primary.incarnation)));
     for (HeartbeatingNode node : others) {
       members.add(new Member(node.id, node.incarnation));
     }
-    return new View(version, epoch, primary.id, members);
+    return new View(version, firstEpoch + epoch - 1, primary.id, members);
   }
 
   @Test
@@ -101,6 +102,7 @@ class WatchdogTest {
     HeartbeatingNode a = startNode(0, 5);
     HeartbeatingNode b = startNode(1, 6);
     runUntil(() -> a.view.version() == 1 && b.view.version() == 1 && b.isFollowing());
+    firstEpoch = a.view.epoch();
     assertEquals(view(1, 1, a), a.view);
 
     runUntil(() -> a.askFor(b));
@@ -128,7 +130,9 @@ class WatchdogTest {
             "\"event\":\"started\"",
             "\"why\":\"FIRST_START\"",
             "\"event\":\"suspected\",\"node\":0,\"incarnation\":5",
-            "\"why\":\"PRIMARY_REPLACED\",\"node\":0,\"version\":3,\"epoch\":2,\"primary\":1,"
+            "\"why\":\"PRIMARY_REPLACED\",\"node\":0,\"version\":3,\"epoch\":"
+                + (firstEpoch + 1)
+                + ",\"primary\":1,"
                 + "\"members\":{\"1\":6}",
             "\"event\":\"adopted\",\"node\":1,\"incarnation\":6,\"version\":3")) {
       assertTrue(events.contains(expected), expected + " in\n" + events);
@@ -158,6 +162,7 @@ class WatchdogTest {
     runUntil(() -> a.view.version() == 1 && b.view.version() == 1 && b.isFollowing());
     runUntil(() -> a.askFor(b));
     runUntil(() -> a.view.version() == 2 && b.view.version() == 2);
+    firstEpoch = a.view.epoch();
     AtomicReference<CompletableFuture<View>> answer = new AtomicReference<>();
     runUntil(() -> {
       answer.set(rig.watchdog.move(0, 1));
@@ -177,7 +182,7 @@ class WatchdogTest {
     HeartbeatingNode b = startNode(1, 6);
     runUntil(() -> a.view.version() == 1 && b.view.version() == 1 && rig.counter("version") == 1);
     runUntil(() -> rig.counter("node 0 version") == 1 && rig.counter("node 1 version") == 1);
-    assertEquals(1, rig.counter("epoch"));
+    assertEquals(a.view.epoch(), rig.counter("epoch"));
     assertEquals(0, rig.counter("primary node (-1 none)"));
     assertEquals(1, rig.counter("view changes"));
     assertEquals(6, rig.counter("node 1 incarnation"));

@@ -32,7 +32,6 @@ class WatchdogWarmUpTest {
     View last = WatchdogWarmUp.run(register(), new WatchdogTimings(), Long.MAX_VALUE);
     // The first start, and for each failover an admission and a new primary.
     assertEquals(1 + 2 * WatchdogWarmUp.FAILOVERS, last.version());
-    assertEquals(1 + WatchdogWarmUp.FAILOVERS, last.epoch());
     assertArrayEquals(before, Files.readAllBytes(register()));
     assertEquals(filesBefore, files());
   }
@@ -44,7 +43,7 @@ class WatchdogWarmUpTest {
   @Test
   void shouldWarmUpAfterBeingKilledInAWarmUp() throws IOException {
     Files.writeString(directory.resolve("register.rehearsal"), "half a register");
-    assertEquals(2, WatchdogWarmUp.run(register(), new WatchdogTimings(), 0).epoch());
+    assertEquals(3, WatchdogWarmUp.run(register(), new WatchdogTimings(), 0).version());
   }
 
   @Test

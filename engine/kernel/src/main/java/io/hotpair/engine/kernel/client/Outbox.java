@@ -52,7 +52,7 @@ final class Outbox {
     private int answerLength;
     private long sequence;
     private int nodeId;
-    private boolean isRefused;
+    private Reply.Kind kind;
   }
 
   /** {@code reach} limits how many bytes may be sent after the oldest unanswered operation. */
@@ -165,7 +165,6 @@ final class Outbox {
    */
   boolean onAnswer(Reply reply, long nowNs) {
     long clientSequence = reply.number;
-    boolean isRefused = reply.kind == Reply.Kind.NO_ANSWER;
     if (clientSequence < oldest || clientSequence >= next || entry(clientSequence).isAnswered) {
       return false;
     }
@@ -176,17 +175,17 @@ final class Outbox {
       early.answerLength = reply.length;
       early.sequence = reply.sequence;
       early.nodeId = reply.nodeId;
-      early.isRefused = isRefused;
+      early.kind = reply.kind;
       early.isAnswered = true;
       return true;
     }
     policy.onProgress(nowNs);
-    deliver(reply.sequence, reply.nodeId, reply.buffer, reply.offset, reply.length, isRefused);
+    deliver(reply.sequence, reply.nodeId, reply.buffer, reply.offset, reply.length, reply.kind);
     while (!isEmpty() && entry(oldest).isAnswered) {
       Entry kept = entry(oldest);
       UnsafeBuffer answer = kept.answer;
       kept.answer = null; // the listener may offer an operation that gets this slot
-      deliver(kept.sequence, kept.nodeId, answer, 0, kept.answerLength, kept.isRefused);
+      deliver(kept.sequence, kept.nodeId, answer, 0, kept.answerLength, kept.kind);
       buffers.release(answer);
     }
     return true;
@@ -197,7 +196,7 @@ final class Outbox {
    * because the listener may offer another operation.
    */
   private void deliver(
-      long sequence, int nodeId, DirectBuffer buffer, int offset, int length, boolean isRefused) {
+      long sequence, int nodeId, DirectBuffer buffer, int offset, int length, Reply.Kind kind) {
     assert oldest < next : "an answer without an operation";
     long clientSequence = oldest++;
     Entry done = entry(clientSequence);
@@ -208,7 +207,9 @@ final class Outbox {
       entries[(int) clientSequence & (entries.length - 1)] = null;
       spare.push(done);
     }
-    if (isRefused) {
+    if (kind == Reply.Kind.SKIPPED) {
+      listener.onSkipped(clientSequence, sequence, nodeId);
+    } else if (kind == Reply.Kind.NO_ANSWER) {
       String reason = buffer.getStringWithoutLengthUtf8(offset, length);
       listener.onNoAnswer(clientSequence, sequence, nodeId, reason);
     } else {

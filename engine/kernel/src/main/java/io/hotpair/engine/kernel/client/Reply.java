@@ -11,6 +11,9 @@ public final class Reply {
   public enum Kind {
     ANSWER,
     NO_ANSWER,
+    SKIPPED,
+    /** The sequence field holds a time before which all answers outside the window were made. */
+    NAME_TIME,
     QUERY_ANSWER,
     /** The answer to a query, followed by a position (Q2). */
     QUERY_POSITION,

@@ -17,6 +17,8 @@ public interface SessionListener extends NamedSessionListener {
 
   void onNoAnswer(long clientSequence, long sequence, int nodeId, String reason);
 
+  void onSkipped(long clientSequence, long sequence, int nodeId);
+
   default void onQueryAnswer(
       long query, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {}
 

@@ -23,6 +23,14 @@ public final class Generations {
     return Math.max(last + 1, BASE + TimeUnit.NANOSECONDS.toMicros(Math.max(0, timestampNs)));
   }
 
+  /**
+   * Returns a time that is not before the record that has issued a generation of version 7 or
+   * later.
+   */
+  public static long latestTimeNs(long generation) {
+    return TimeUnit.MICROSECONDS.toNanos(generation - BASE + 1);
+  }
+
   /** Returns whether a number is small enough to be the sequence of a record. */
   public static boolean isSequence(long number) {
     return number < BASE;

@@ -5,7 +5,8 @@ package io.hotpair.engine.kernel.model;
  *
  * @param firstSite the nodes of the first site in the node's own settings, with one bit per node
  *     id.
- * @param abandonedEnd the last record of a history that the node has set aside, or the start (R6).
+ * @param abandonedEnd the last record of the longest history that the node has set aside, or the
+ *     start (R6).
  */
 public record NodeDetails(long firstSite, long secondSite, Position abandonedEnd) {
   public static final NodeDetails NONE = new NodeDetails(0, 0, Position.START);

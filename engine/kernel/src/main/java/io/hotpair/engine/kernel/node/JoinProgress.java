@@ -94,6 +94,18 @@ public final class JoinProgress {
     return new Sample(phase, snapshot, position, lag, graceNs);
   }
 
+  /** Returns a number that changes while a snapshot arrives or is restored. Allocates nothing. */
+  public long snapshotWork() {
+    if (!protocol.isOutside()) {
+      return 0;
+    }
+    CopiedOutputs copied = snapshots.copiedOutputs();
+    return snapshots.partialLength()
+        + (copied == null ? 0 : copied.position())
+        + snapshots.installedOutputs()
+        + applyStage.state().restoredFrames();
+  }
+
   private Phase phase() {
     if (pipeline.isRestoring()) {
       return Phase.RESTORING;

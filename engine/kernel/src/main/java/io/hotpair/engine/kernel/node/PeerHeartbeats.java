@@ -40,6 +40,7 @@ public final class PeerHeartbeats {
     public long appended;
     public long committed;
     public long applied;
+    public long restored;
     public int hotpairRules;
     public int serviceRules;
     public long probe;
@@ -84,6 +85,7 @@ public final class PeerHeartbeats {
   private void noteProgress(Heartbeat peer) {
     PeerTable peers = node.protocol().peers();
     peers.onApplied(peer.nodeId, peer.incarnation, peer.applied, peer.committed);
+    inbox.onWork(peer.nodeId, peer.appended + peer.applied + peer.restored);
     peers.onRules(peer.nodeId, peer.incarnation, peer.hotpairRules, peer.serviceRules);
     peers.onEcho(peer.nodeId, peer.incarnation, peer.probe, peer.probationNs);
     if (peers.incarnation(peer.nodeId) == peer.incarnation && !peer.isObserver) {

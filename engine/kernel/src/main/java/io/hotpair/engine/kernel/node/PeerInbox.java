@@ -92,10 +92,14 @@ public final class PeerInbox {
   /** Handles a peer's heartbeat, which carries the version of the peer's installed view. */
   void onBeat(int fromId, long fromIncarnation, long beat, long version, long nowNs) {
     protocol.peers().onBeat(fromId, fromIncarnation, beat, version);
-    catchUp.onHeartbeat(fromId);
     if (viewRelay != null && !protocol.isOutside()) {
       viewRelay.onHeartbeat(fromId, fromIncarnation, version, nowNs);
     }
+  }
+
+  /** Handles a number from a peer's heartbeat that changes while that peer's join advances. */
+  void onWork(int fromId, long work) {
+    catchUp.onHeartbeat(fromId, work);
   }
 
   /**

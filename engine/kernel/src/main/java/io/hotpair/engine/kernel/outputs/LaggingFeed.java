@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.outputs;
 
 import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.Limit;
+import io.hotpair.engine.kernel.state.ReplacedRecords;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.OutputRecord;
@@ -15,7 +16,7 @@ import org.agrona.collections.LongArrayList;
 final class LaggingFeed {
 
   private static final String CAUSES =
-      "after a restore, a forced promotion or a power failure of all hosts";
+      "in a new cluster, or after a restore, a forced promotion or a power failure of all hosts";
 
   private final Feed feed;
   private final OutputLog log;
@@ -24,6 +25,7 @@ final class LaggingFeed {
   private final long lastPosition;
   private final int rules;
   private final long epoch;
+  private final ReplacedRecords replaced;
   private final boolean isDiverged;
   private final OutputRecord spare = new OutputRecord();
 
@@ -51,6 +53,10 @@ final class LaggingFeed {
   private long passedEpoch;
   private long passedPosition;
 
+  // The last of the replaced outputs that this feed is passing over. The number is 0 otherwise.
+  private long gapNumber;
+  private long gapEpoch;
+
   private enum State {
     NEW,
     SEARCHING,
@@ -67,7 +73,14 @@ final class LaggingFeed {
    *
    * @param isDiverged the result of {@link AheadCheck#isDiverged} for the subscriber.
    */
-  LaggingFeed(Feed feed, OutputLog log, Last last, long epoch, boolean isDiverged) {
+  LaggingFeed(
+      Feed feed,
+      OutputLog log,
+      Last last,
+      long epoch,
+      ReplacedRecords replaced,
+      boolean isDiverged) {
+    this.replaced = replaced;
     this.feed = feed;
     this.log = log;
     lastNumber = last.number();
@@ -114,6 +127,9 @@ final class LaggingFeed {
       return state == State.ENDED;
     }
     boolean isOver = few.isEmpty() ? readOn() : readFew();
+    if (isOver && gapNumber != 0) {
+      feed.stopAtGap(gapNumber + 1, gapEpoch);
+    }
     feed.flush(); // after back pressure, the feed's next owner tries again
     return isOver;
   }
@@ -142,6 +158,7 @@ final class LaggingFeed {
     }
     feed.moveTo(again);
     isRecordWaiting = false;
+    gapNumber = 0;
     few.clear();
     read(passedPosition);
     if (wanted <= passedNumber) {
@@ -323,7 +340,10 @@ final class LaggingFeed {
   private boolean readFew() {
     while (!few.isEmpty()) {
       read(few.getLong(few.size() - 1));
-      if (!feed.send(output)) {
+      if (isAfterGap()) {
+        return true;
+      }
+      if (!sendOrPass()) {
         return false;
       }
       few.removeAt(few.size() - 1);
@@ -342,7 +362,10 @@ final class LaggingFeed {
         output = cursor.output(spare);
         isRecordWaiting = true;
       }
-      if (!feed.send(output)) {
+      if (isAfterGap()) {
+        return true;
+      }
+      if (!sendOrPass()) {
         return false;
       }
       isRecordWaiting = false;
@@ -353,7 +376,30 @@ final class LaggingFeed {
         passedPosition = output.position();
       }
     }
-    return !log.limit(Capacity.LAGGING_NEAR_END).isReachedBy(log.end() - position);
+    return gapNumber == 0
+        && !log.limit(Capacity.LAGGING_NEAR_END).isReachedBy(log.end() - position);
+  }
+
+  private boolean isAfterGap() {
+    return gapNumber != 0
+        && output.stream() == feed.streamId()
+        && !replaced.contains(output.madeBy());
+  }
+
+  /**
+   * Sends the output at the cursor, unless it is replaced (O11). Returns false on back pressure.
+   */
+  private boolean sendOrPass() {
+    boolean isDue = output.stream() == feed.streamId() && output.number() >= feed.next();
+    if (!isDue || !replaced.contains(output.madeBy())) {
+      return feed.send(output);
+    }
+    if (!feed.flush()) {
+      return false; // the subscriber would count what it lacks among the gap
+    }
+    gapNumber = output.number();
+    gapEpoch = output.epoch();
+    return true;
   }
 
   void close() {

@@ -281,7 +281,7 @@ public final class OutputMerge {
               + from
               + " to "
               + (first - 1)
-              + " are gone: all nodes have deleted them, for lack of disk space or because of a retention setting. To continue"
+              + " are gone: all nodes have deleted them, for lack of disk space or because of a retention setting, or an accepted replay has replaced them. To continue"
               + " without them, resume after output "
               + (first - 1));
     }

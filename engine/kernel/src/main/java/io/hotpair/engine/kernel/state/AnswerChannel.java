@@ -28,6 +28,10 @@ public interface AnswerChannel extends AutoCloseable {
     SESSION_REFUSED,
     /** The operation was applied, but its answer is unavailable. The payload is the reason. */
     NO_ANSWER,
+    /** An operator has skipped the operation. The payload says so. */
+    SKIPPED,
+    /** Precedes SESSION_NAME. The sequence field holds {@link NameTimes#olderNs}. */
+    NAME_TIME,
     /** The answer to a query. The client sequence field holds the query's number. */
     QUERY_ANSWERED,
     /** The answer to a query, followed by the number and the epoch of an output (Q2). */

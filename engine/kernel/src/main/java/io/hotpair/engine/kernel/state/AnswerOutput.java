@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.state;
 
 import io.hotpair.journal.record.OutputRecord;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Receives the answers, outputs and session events that the replicated state produces. The default
@@ -16,11 +17,19 @@ public interface AnswerOutput {
 
   /**
    * Called when an operation was applied. The answer starts at index 0 of the buffer, which is
-   * valid only during the call. The answer is also in the session's reply cache. If the service has
-   * returned an impossible length, the answer is empty, and the cache has the reason.
+   * valid only during the call. The answer is also in the session's reply cache.
    */
   default void onAnswer(
       Session session, long clientSequence, long sequence, DirectBuffer buffer, int length) {}
+
+  /**
+   * Called instead of {@link #onAnswer} if an operator has skipped the operation, or the service
+   * has returned an impossible length. The cache has the reason. The default passes an empty answer
+   * on.
+   */
+  default void onNoAnswer(Session session, long clientSequence, long sequence, boolean isSkip) {
+    onAnswer(session, clientSequence, sequence, new UnsafeBuffer(0, 0), 0);
+  }
 
   /** Called when a client has retransmitted an operation that was already applied. */
   default void onRepeat(Session session, long clientSequence) {}

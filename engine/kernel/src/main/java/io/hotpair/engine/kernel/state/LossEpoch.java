@@ -19,8 +19,11 @@ public final class LossEpoch {
   private volatile long awaited;
   private volatile @Nullable Replaced replaced;
 
-  /** This node has replaced results up to a record, in a journal that ended in the given epoch. */
-  private record Replaced(long sequence, long lastEpoch) {}
+  /** The records of all reported replacements. */
+  private ReplacedRecords reported = ReplacedRecords.NONE;
+
+  /** See {@link #onResultsReplaced}. */
+  private record Replaced(long matchedTo, long sequence, long lastEpoch) {}
 
   /** Notes the loss epoch of a view, before that view can commit a record. Thread-safe. */
   public void announce(long lossEpoch) {
@@ -50,11 +53,12 @@ public final class LossEpoch {
    * Notes that an operator has accepted other results (S9), which must not appear under any earlier
    * loss epoch. Call this before the node's threads start.
    *
+   * @param matchedTo the last record up to which the results are known to be unchanged.
    * @param sequence the record at which the replay has differed.
    * @param lastEpoch the epoch of the journal's last record.
    */
-  public void onResultsReplaced(long sequence, long lastEpoch) {
-    replaced = new Replaced(sequence, lastEpoch);
+  public void onResultsReplaced(long matchedTo, long sequence, long lastEpoch) {
+    replaced = new Replaced(matchedTo, sequence, lastEpoch);
   }
 
   /** Notes that the primary has this node's results up to a record, so they are not new. */
@@ -67,8 +71,26 @@ public final class LossEpoch {
 
   /** Returns whether this node must report a loss if it becomes the primary. Thread-safe. */
   public boolean isReplacementUnreported() {
+    return firstUnreported() != 0;
+  }
+
+  /** Returns the first record that such a report must name as replaced, or 0. Thread-safe. */
+  public long firstUnreported() {
     Replaced own = replaced;
-    return own != null && applied <= own.lastEpoch();
+    return own != null && applied <= own.lastEpoch() ? own.matchedTo() + 1 : 0;
+  }
+
+  /** Returns whether outputs may be replaced although {@link #replaced} does not show that yet. */
+  public boolean isReplacementPossible() {
+    return awaited > checkedUpTo || isReplacementUnreported();
+  }
+
+  public ReplacedRecords replaced() {
+    return reported;
+  }
+
+  void replaced(ReplacedRecords records) {
+    reported = records;
   }
 
   /** Handles an EPOCH_START or RULES record, under rules that report losses. */
@@ -101,6 +123,7 @@ public final class LossEpoch {
 
   void restore(long value) {
     previous = 0;
+    reported = ReplacedRecords.NONE;
     checkedUpTo = 0;
     applied = value;
   }

@@ -15,12 +15,20 @@ import org.agrona.MutableDirectBuffer;
  * lost, or was restored with old rules, the RULES record that follows states the loss instead.
  *
  * @param epoch the loss epoch, or 0 if the epoch begins with all committed records.
+ * @param firstReplaced the first record whose results an operator has replaced, or 0 (O11).
  */
-public record LossField(long epoch, Cause cause) {
+public record LossField(long epoch, Cause cause, long firstReplaced) {
   public static final LossField NONE = new LossField(0, Cause.UNKNOWN);
 
   private static final int EPOCH_OFFSET = EpochStartDecoder.BLOCK_LENGTH;
   private static final int CAUSE_OFFSET = EPOCH_OFFSET + Long.BYTES;
+  private static final int REPLACED_OFFSET = CAUSE_OFFSET + 1;
+  private static final int MAX_LENGTH = REPLACED_OFFSET + Long.BYTES;
+
+  /** Creates a loss that has replaced no results. */
+  public LossField(long epoch, Cause cause) {
+    this(epoch, cause, 0);
+  }
 
   public boolean isPresent() {
     return epoch != 0;
@@ -36,7 +44,10 @@ public record LossField(long epoch, Cause cause) {
     if (!isPresent()) {
       return EPOCH_OFFSET;
     }
-    return cause == Cause.UNKNOWN ? CAUSE_OFFSET : CAUSE_OFFSET + 1;
+    if (firstReplaced != 0) {
+      return MAX_LENGTH;
+    }
+    return cause == Cause.UNKNOWN ? CAUSE_OFFSET : REPLACED_OFFSET;
   }
 
   /** Adds this loss to the EPOCH_START payload at {@code offset}. */
@@ -47,6 +58,9 @@ public record LossField(long epoch, Cause cause) {
     if (payloadLength() > CAUSE_OFFSET) {
       buffer.putByte(offset + CAUSE_OFFSET, (byte) LastLoss.codeOf(cause));
     }
+    if (payloadLength() > REPLACED_OFFSET) {
+      buffer.putLong(offset + REPLACED_OFFSET, firstReplaced, ByteOrder.LITTLE_ENDIAN);
+    }
   }
 
   /** Returns the client sequence field of a RULES record, which has the cause above the window. */
@@ -56,12 +70,15 @@ public record LossField(long epoch, Cause cause) {
 
   /** Returns the loss in an EPOCH_START payload. */
   public static LossField of(DirectBuffer buffer, int offset, int length) {
-    if (length != CAUSE_OFFSET && length != CAUSE_OFFSET + 1) {
+    if (length != CAUSE_OFFSET && length != REPLACED_OFFSET && length != MAX_LENGTH) {
       return NONE;
     }
     return new LossField(
         buffer.getLong(offset + EPOCH_OFFSET, ByteOrder.LITTLE_ENDIAN),
-        LastLoss.causeOf(length == CAUSE_OFFSET ? 0 : buffer.getByte(offset + CAUSE_OFFSET)));
+        LastLoss.causeOf(length == CAUSE_OFFSET ? 0 : buffer.getByte(offset + CAUSE_OFFSET)),
+        length == MAX_LENGTH
+            ? buffer.getLong(offset + REPLACED_OFFSET, ByteOrder.LITTLE_ENDIAN)
+            : 0);
   }
 
   /** Returns the loss that any record in a journal states. */

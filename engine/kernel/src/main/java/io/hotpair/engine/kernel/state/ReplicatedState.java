@@ -60,11 +60,13 @@ public final class ReplicatedState implements ServiceContext {
   /** The service version under which this instance runs. */
   private int instanceVersion;
 
+  private boolean isUsed;
   private boolean hasDeclaredOutputs;
   private boolean areBuffersClean;
   private OutputStreams outputs;
   private volatile RuleVersions rules = RuleVersions.FIRST;
   private long ignored;
+  private long timestampNs;
 
   /** The session of the last operation, or null. The next operation is usually its, too. */
   private Session lastSender;
@@ -97,6 +99,7 @@ public final class ReplicatedState implements ServiceContext {
     service = instance;
     calls.service(instance);
     instanceVersion = RuleVersions.FIRST.service();
+    isUsed = false;
     hasDeclaredOutputs = false;
     instance.onStart(this);
     if (outputs != null) {
@@ -193,6 +196,8 @@ public final class ReplicatedState implements ServiceContext {
    * applies the record.
    */
   public void at(long epoch, long sequence, long timestampNs) {
+    isUsed = true;
+    this.timestampNs = timestampNs;
     calls.at(epoch, sequence);
     if (outputs != null) {
       outputs.at(epoch, sequence, timestampNs);
@@ -206,11 +211,18 @@ public final class ReplicatedState implements ServiceContext {
     }
   }
 
+  /** Sets the time of the snapshot that {@link #readSnapshot} reads next. */
+  public void restoringAt(long snapshotTimestampNs) {
+    timestampNs = snapshotTimestampNs;
+  }
+
   /** Applies an operation. A duplicate is not applied, and gets its original answer again. */
   public void onOperation(Operation operation) {
     Session session = toApply(operation);
     if (session != null) {
-      onAnswered(session, operation, calls.onOperation(operation, areBuffersClean));
+      int length = calls.onOperation(operation, areBuffersClean);
+      boolean isSkip = calls.isOperationSkipped() && RulesFeature.SKIPS_ARE_ANSWERED.isIn(rules);
+      onAnswered(session, operation, length, isSkip);
       senders.finishClosing(operation.timestampNs());
     }
   }
@@ -222,7 +234,7 @@ public final class ReplicatedState implements ServiceContext {
   public void leaveOut(Operation operation) {
     Session session = toApply(operation);
     if (session != null) {
-      onAnswered(session, operation, 0);
+      onAnswered(session, operation, 0, false);
     }
   }
 
@@ -264,25 +276,37 @@ public final class ReplicatedState implements ServiceContext {
    * Completes an operation. If the length is negative, the operation has no answer. The service has
    * returned normally, so its state is intact, and the node keeps serving.
    */
-  private void onAnswered(Session session, Operation operation, int length) {
+  private void onAnswered(Session session, Operation operation, int length, boolean isSkip) {
     DirectBuffer bytes = calls.answer();
     long clientSequence = operation.clientSequence();
     long sequence = operation.sequence();
     assert clientSequence > session.lastClientSequence() : "an operation is applied once";
     assert !session.hasLostName() : "a fenced session changes nothing";
     if (session.cachesReplies()) {
-      replies.put(session.replies(), clientSequence, sequence, bytes, length);
+      replies.put(
+          session.replies(),
+          clientSequence,
+          sequence,
+          bytes,
+          isSkip ? ReplyCache.SKIP : Math.max(length, ReplyCache.INVALID));
     }
     digest.add(sequence, bytes, length);
     if (session.checksums() != null && RulesFeature.SENDERS_ARE_KNOWN.isIn(rules)) {
       long ofOperation = checksum.of(operation.buffer(), operation.offset(), operation.length());
       session.checksums().add(clientSequence, ofOperation);
     }
+    if (session.naming() == Session.Naming.NAMED && RulesFeature.NAMES_KEEP_TIME.isIn(rules)) {
+      session.times().onApplied(clientSequence, operation.timestampNs(), session.window());
+    }
     session.onApplied(clientSequence);
     if (session.isLink()) {
       session.linkEpoch(LinkSession.epochOf(operation));
     }
-    output.onAnswer(session, clientSequence, sequence, bytes, Math.max(0, length));
+    if (isSkip || length < 0) {
+      output.onNoAnswer(session, clientSequence, sequence, isSkip);
+    } else {
+      output.onAnswer(session, clientSequence, sequence, bytes, length);
+    }
   }
 
   /**
@@ -394,6 +418,9 @@ public final class ReplicatedState implements ServiceContext {
             lossEpoch.applied(), lossEpoch.previous(), loss.isPresent() ? lastKept : 0);
       }
     }
+    if (loss.firstReplaced() != 0) {
+      lossEpoch.replaced(lossEpoch.replaced().with(loss.firstReplaced(), lastKept));
+    }
     if (loss.isPresent()) {
       calls.onHistoryLoss(
           new HistoryLoss(loss.epoch(), lastKept, record.timestampNs(), loss.cause()));
@@ -450,11 +477,41 @@ public final class ReplicatedState implements ServiceContext {
    * @throws IllegalStateException if this build does not support that version.
    */
   public void onRules(RuleVersions next) {
-    useRules(next);
+    requireApplicable(next);
+    if (RulesFeature.VERSIONS_START_ONCE.isIn(next)) {
+      useRules(next);
+      cleanOutputBuffer();
+      startVersion(next.service(), ServiceCalls.VersionCall.ACTIVATION);
+      senders.finishClosing(timestampNs);
+    } else {
+      startVersion(next.service(), ServiceCalls.VersionCall.EARLIER_RULES);
+      useRules(next);
+    }
     replies.trim();
   }
 
-  private void useRules(RuleVersions next) {
+  /** The snapshot already has the timers and outputs that the version's activation has caused. */
+  private void restoreRules(RuleVersions stored) {
+    requireApplicable(stored);
+    if (RulesFeature.VERSIONS_START_ONCE.isIn(stored)) {
+      if (outputs != null) {
+        outputs.enable(false);
+      }
+      startVersion(stored.service(), ServiceCalls.VersionCall.RESTORE);
+    } else {
+      startVersion(stored.service(), ServiceCalls.VersionCall.EARLIER_RULES);
+    }
+    useRules(stored);
+  }
+
+  private void startVersion(int version, ServiceCalls.VersionCall call) {
+    if (version != instanceVersion) {
+      calls.onRulesVersion(version, call);
+      instanceVersion = version;
+    }
+  }
+
+  private void requireApplicable(RuleVersions next) {
     RuleVersions applicable = new RuleVersions(RULES, service.rulesVersion());
     if (!applicable.covers(next)) {
       throw new IllegalStateException(
@@ -464,10 +521,9 @@ public final class ReplicatedState implements ServiceContext {
               + applicable
               + "; run the newer build on this node");
     }
-    if (next.service() != instanceVersion) {
-      calls.onRulesVersion(next.service());
-      instanceVersion = next.service();
-    }
+  }
+
+  private void useRules(RuleVersions next) {
     rules = next;
     areBuffersClean = RulesFeature.BUFFERS_ARE_CLEAN.isIn(next);
     calls.reportSkips(RulesFeature.SKIPS_ARE_REPORTED.isIn(next));
@@ -518,6 +574,23 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   /**
+   * Returns whether only its snapshots show the service's state, because it has no digest (S12).
+   */
+  public boolean lacksDigest() {
+    return service.digest() == 0;
+  }
+
+  /** Returns whether the service has had a record or a snapshot. */
+  public boolean isUsed() {
+    return isUsed;
+  }
+
+  /** Writes only the service's frames. */
+  public void writeServiceSnapshot(SnapshotOutput out) {
+    service.writeSnapshot(out);
+  }
+
+  /**
    * Writes the entire state, including the service's state, as a series of frames. Equal states
    * produce equal bytes, provided that the service writes its own state deterministically.
    */
@@ -535,13 +608,15 @@ public final class ReplicatedState implements ServiceContext {
    *     unusable until another snapshot has been read.
    */
   public void readSnapshot(SnapshotInput snapshot) {
+    isUsed = true;
     clear();
     StateSnapshotReader reader =
         new StateSnapshotReader(
             sessions, names, timers, digest, closed, outputs, window, cacheMemory);
-    useRules(reader.read(snapshot));
+    restoreRules(reader.read(snapshot));
     lossEpoch.restore(reader.lossEpoch());
     lossEpoch.previous(reader.previousLossEpoch());
+    lossEpoch.replaced(reader.replaced());
     calls.readSnapshot(snapshot);
   }
 
@@ -666,11 +741,14 @@ public final class ReplicatedState implements ServiceContext {
 
   @Override
   public boolean closeSession(long sessionId) {
-    return senders.close(sessionId);
+    return !calls.isRestoringVersion() && senders.close(sessionId);
   }
 
   @Override
   public void scheduleTimer(long correlationId, long deadlineNs) {
+    if (calls.isRestoringVersion()) {
+      return;
+    }
     try {
       timers.schedule(correlationId, deadlineNs);
     } catch (RuntimeException | Error e) {
@@ -681,6 +759,11 @@ public final class ReplicatedState implements ServiceContext {
 
   @Override
   public boolean cancelTimer(long correlationId) {
-    return timers.cancel(correlationId);
+    return !calls.isRestoringVersion() && timers.cancel(correlationId);
+  }
+
+  @Override
+  public long timestampNs() {
+    return timestampNs;
   }
 }

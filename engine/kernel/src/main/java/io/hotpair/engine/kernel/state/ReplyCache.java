@@ -25,6 +25,18 @@ public final class ReplyCache {
   /** The text that a client receives instead of an evicted answer. */
   public static final String EVICTED = "the answer is no longer kept: later ones took its room";
 
+  /** The text that a client receives instead of the answer to a skipped operation. */
+  public static final String SKIPPED =
+      "an operator has skipped the operation, so it was NOT applied";
+
+  /** The text that a client receives if the service has returned an impossible length. */
+  public static final String INVALID_LENGTH =
+      "the service returned an invalid length for the answer";
+
+  // The lengths that stand for those two texts.
+  static final int INVALID = -1;
+  static final int SKIP = -2;
+
   /** What an entry adds to {@link #size} besides its answer. Empty answers take memory too. */
   static final int ENTRY_BYTES = 64;
 
@@ -105,8 +117,8 @@ public final class ReplyCache {
 
   /**
    * Caches an operation's answer, which starts at index 0 of the buffer. This evicts the answer
-   * whose client sequence is lower by one session window. The length is negative if the service has
-   * returned an impossible one.
+   * whose client sequence is lower by one session window. The length may be {@link #INVALID} or
+   * {@link #SKIP}.
    *
    * @param maxBytes the total length of the answers, beyond which the oldest are evicted.
    */
@@ -116,12 +128,15 @@ public final class ReplyCache {
     } else {
       // These texts are replicated state, so they must be the same in every release.
       String why =
-          length < 0
-              ? "the service returned an invalid length for the answer"
-              : "the answer has "
-                  + length
-                  + " bytes, a client can be given "
-                  + ReplicatedService.MAX_ANSWER_LENGTH;
+          switch (length) {
+            case SKIP -> SKIPPED;
+            case INVALID -> INVALID_LENGTH;
+            default ->
+                "the answer has "
+                    + length
+                    + " bytes, a client can be given "
+                    + ReplicatedService.MAX_ANSWER_LENGTH;
+          };
       byte[] text = why.getBytes(StandardCharsets.UTF_8);
       keep(clientSequence, sequence, new UnsafeBuffer(text), text.length, true, maxBytes);
     }
@@ -267,6 +282,14 @@ public final class ReplyCache {
     return clientSequence <= newestRefusal
         && contains(clientSequence)
         && getInt(clientSequence, IS_REFUSAL) != 0;
+  }
+
+  /** Returns whether a cached entry belongs to an operation that an operator has skipped. */
+  public boolean isSkip(long clientSequence) {
+    return isRefusal(clientSequence)
+        && buffer(clientSequence)
+            .getStringWithoutLengthUtf8(0, length(clientSequence))
+            .equals(SKIPPED);
   }
 
   /** Returns the record sequence of an operation whose answer is cached. */

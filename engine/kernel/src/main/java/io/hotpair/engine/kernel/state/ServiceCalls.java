@@ -44,7 +44,19 @@ final class ServiceCalls {
   private long eventId;
 
   private boolean isReportingSkip;
-  private boolean isChangingVersion;
+  private boolean isOperationSkipped;
+
+  /** The call of {@code onRulesVersion} that is running, or null. */
+  private @Nullable VersionCall versionCall;
+
+  /** Why {@code onRulesVersion} is called (S13). */
+  enum VersionCall {
+    ACTIVATION,
+    /** The call precedes a snapshot, and has no effect on Hotpair's state. */
+    RESTORE,
+    /** The rules do not tell the two apart. */
+    EARLIER_RULES
+  }
 
   /** The callbacks that a record can cause, and an operator can skip. */
   private enum Callback {
@@ -130,7 +142,8 @@ final class ServiceCalls {
     }
     sequence = operation.sequence();
     eventId = operation.sessionId();
-    if (isNextSkipped()) {
+    isOperationSkipped = isNextSkipped();
+    if (isOperationSkipped) {
       reportSkip(Callback.OPERATION, operation.timestampNs(), seen);
       return 0;
     }
@@ -154,6 +167,11 @@ final class ServiceCalls {
     onInvalidLength.accept(
         "returns " + length + " as the length of an answer (record " + operation.sequence() + ")");
     return Math.min(length, -1);
+  }
+
+  /** Returns whether an operator has skipped the last operation. */
+  boolean isOperationSkipped() {
+    return isOperationSkipped;
   }
 
   /** Returns the buffer that has the last operation's answer at index 0. */
@@ -188,14 +206,18 @@ final class ServiceCalls {
     run(Callback.SESSION_NAMED, sessionId, timestampNs, name, null);
   }
 
-  void onRulesVersion(int version) {
-    isChangingVersion = true;
+  void onRulesVersion(int version, VersionCall call) {
+    versionCall = call;
     try {
       service.onRulesVersion(version);
     } finally {
       hostFailure.rethrow();
     }
-    isChangingVersion = false;
+    versionCall = null;
+  }
+
+  boolean isRestoringVersion() {
+    return versionCall == VersionCall.RESTORE;
   }
 
   void onTimer(long correlationId, long timestampNs) {
@@ -293,12 +315,11 @@ final class ServiceCalls {
     return session == null ? "session " + eventId : session.sender();
   }
 
-  /** A change of the version does not count, because it also precedes every restore. */
   boolean isApplyingRecord() {
-    return running != null;
+    return running != null || versionCall == VersionCall.ACTIVATION;
   }
 
   boolean isInDoubt() {
-    return running != null || isChangingVersion;
+    return running != null || versionCall != null;
   }
 }

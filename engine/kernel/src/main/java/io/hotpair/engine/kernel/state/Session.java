@@ -26,6 +26,7 @@ public final class Session {
   private Naming naming = Naming.ANONYMOUS;
   private long lastClientSequence;
   private long firstGeneration;
+  private NameTimes times = new NameTimes();
   private long linkEpoch;
   private long linkCluster;
 
@@ -88,6 +89,11 @@ public final class Session {
   void takeNameFrom(Session earlier) {
     attach(earlier.name, earlier.lastClientSequence, earlier.replies, earlier.checksums);
     firstGeneration = earlier.firstGeneration;
+    times = earlier.times;
+    earlier.times = new NameTimes();
+    if (earlier.window != window) {
+      times.onWindowChanged();
+    }
     earlier.detach(Naming.FENCED);
   }
 
@@ -171,6 +177,10 @@ public final class Session {
    */
   public long firstGeneration() {
     return firstGeneration;
+  }
+
+  public NameTimes times() {
+    return times;
   }
 
   void firstGeneration(long generation) {

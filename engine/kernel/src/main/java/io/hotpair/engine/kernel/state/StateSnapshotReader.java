@@ -13,8 +13,10 @@ import io.hotpair.engine.kernel.state.sbe.LossEpochDecoder;
 import io.hotpair.engine.kernel.state.sbe.LostNameDecoder;
 import io.hotpair.engine.kernel.state.sbe.MessageHeaderDecoder;
 import io.hotpair.engine.kernel.state.sbe.NameChecksumsDecoder;
+import io.hotpair.engine.kernel.state.sbe.NameMarksDecoder;
 import io.hotpair.engine.kernel.state.sbe.NameStateDecoder;
 import io.hotpair.engine.kernel.state.sbe.OutputStreamsDecoder;
+import io.hotpair.engine.kernel.state.sbe.ReplacedRangeDecoder;
 import io.hotpair.engine.kernel.state.sbe.ReplyStateDecoder;
 import io.hotpair.engine.kernel.state.sbe.SessionStateDecoder;
 import io.hotpair.engine.kernel.state.sbe.SessionWindowDecoder;
@@ -51,6 +53,8 @@ final class StateSnapshotReader {
   private final EndingSessionDecoder endingSession = new EndingSessionDecoder();
   private final SessionWindowDecoder sessionWindow = new SessionWindowDecoder();
   private final LossEpochDecoder lossEpoch = new LossEpochDecoder();
+  private final ReplacedRangeDecoder replacedRange = new ReplacedRangeDecoder();
+  private final NameMarksDecoder nameMarks = new NameMarksDecoder();
   private final StateEndDecoder stateEnd = new StateEndDecoder();
   private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
   private final Limit cacheBytes = Capacities.PRODUCTION.get(Capacity.REPLY_CACHE_BYTES);
@@ -58,6 +62,7 @@ final class StateSnapshotReader {
   private int repliesLeft;
   private long previousLoss;
   private long lastLoss;
+  private ReplacedRecords replaced = ReplacedRecords.NONE;
 
   /** The window of the next session or name. */
   private int window;
@@ -121,6 +126,8 @@ final class StateSnapshotReader {
       case ClosedSessionsDecoder.TEMPLATE_ID -> onClosedSessions(buffer, body);
       case OutputStreamsDecoder.TEMPLATE_ID -> onOutputStreams(buffer, body);
       case LossEpochDecoder.TEMPLATE_ID -> onLossEpoch(buffer, body);
+      case ReplacedRangeDecoder.TEMPLATE_ID -> onReplacedRange(buffer, body);
+      case NameMarksDecoder.TEMPLATE_ID -> onNameMarks(buffer, body);
       case StateEndDecoder.TEMPLATE_ID -> onEnd(buffer, body);
       default -> throw new IllegalArgumentException("frame of an unknown kind among the sessions");
     }
@@ -213,6 +220,16 @@ final class StateSnapshotReader {
     session.firstGeneration(firstGeneration.generation());
   }
 
+  private void onNameMarks(DirectBuffer buffer, int body) {
+    if (session == null || session.naming() != Session.Naming.NAMED) {
+      throw new IllegalArgumentException("the times of a name follow no name");
+    }
+    nameMarks.wrap(buffer, body, header.blockLength(), header.version());
+    session
+        .times()
+        .restore(nameMarks.olderNs(), nameMarks.newerNs(), nameMarks.newerClientSequence());
+  }
+
   private void onLastGeneration(DirectBuffer buffer, int body) {
     lastGeneration.wrap(buffer, body, header.blockLength(), header.version());
     names.restoreLastGeneration(lastGeneration.generation());
@@ -288,6 +305,15 @@ final class StateSnapshotReader {
 
   long previousLossEpoch() {
     return previousLoss;
+  }
+
+  private void onReplacedRange(DirectBuffer buffer, int body) {
+    replacedRange.wrap(buffer, body, header.blockLength(), header.version());
+    replaced = replaced.with(replacedRange.first(), replacedRange.last());
+  }
+
+  ReplacedRecords replaced() {
+    return replaced;
   }
 
   private void onEnd(DirectBuffer buffer, int body) {

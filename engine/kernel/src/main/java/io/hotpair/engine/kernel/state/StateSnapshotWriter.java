@@ -13,8 +13,10 @@ import io.hotpair.engine.kernel.state.sbe.LossEpochEncoder;
 import io.hotpair.engine.kernel.state.sbe.LostNameEncoder;
 import io.hotpair.engine.kernel.state.sbe.MessageHeaderEncoder;
 import io.hotpair.engine.kernel.state.sbe.NameChecksumsEncoder;
+import io.hotpair.engine.kernel.state.sbe.NameMarksEncoder;
 import io.hotpair.engine.kernel.state.sbe.NameStateEncoder;
 import io.hotpair.engine.kernel.state.sbe.OutputStreamsEncoder;
+import io.hotpair.engine.kernel.state.sbe.ReplacedRangeEncoder;
 import io.hotpair.engine.kernel.state.sbe.ReplyStateEncoder;
 import io.hotpair.engine.kernel.state.sbe.SessionStateEncoder;
 import io.hotpair.engine.kernel.state.sbe.SessionWindowEncoder;
@@ -57,6 +59,8 @@ final class StateSnapshotWriter {
   private final EndingSessionEncoder endingSession = new EndingSessionEncoder();
   private final SessionWindowEncoder sessionWindow = new SessionWindowEncoder();
   private final LossEpochEncoder lossEpoch = new LossEpochEncoder();
+  private final ReplacedRangeEncoder replacedRange = new ReplacedRangeEncoder();
+  private final NameMarksEncoder nameMarks = new NameMarksEncoder();
   private final StateEndEncoder stateEnd = new StateEndEncoder();
   private boolean hasWindows;
   private int lastWindow;
@@ -98,6 +102,10 @@ final class StateSnapshotWriter {
         lossEpoch.wrapAndApplyHeader(frame, 0, header).epoch(epoch);
         output.frame(frame, 0, lossEpoch.limit());
       }
+    }
+    for (ReplacedRecords.Range range : loss.replaced().ranges()) {
+      replacedRange.wrapAndApplyHeader(frame, 0, header).first(range.first()).last(range.last());
+      output.frame(frame, 0, replacedRange.limit());
     }
     stateEnd
         .wrapAndApplyHeader(frame, 0, header)
@@ -161,6 +169,15 @@ final class StateSnapshotWriter {
     if (session.firstGeneration() != 0) {
       firstGeneration.wrapAndApplyHeader(frame, 0, header).generation(session.firstGeneration());
       output.frame(frame, 0, firstGeneration.limit());
+    }
+    NameTimes times = session.times();
+    if (times.newerClientSequence() != 0) {
+      nameMarks
+          .wrapAndApplyHeader(frame, 0, header)
+          .olderNs(times.olderNs())
+          .newerNs(times.newerNs())
+          .newerClientSequence(times.newerClientSequence());
+      output.frame(frame, 0, nameMarks.limit());
     }
     DirectBuffer checksums = session.checksums().encode();
     if (checksums.capacity() > 0) {

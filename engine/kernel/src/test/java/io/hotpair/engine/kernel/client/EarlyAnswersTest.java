@@ -60,6 +60,11 @@ class EarlyAnswersTest implements Outbox.Sender, SessionListener {
     throw new IllegalStateException(reason);
   }
 
+  @Override
+  public void onSkipped(long number, long sequence, int nodeId) {
+    onNoAnswer(number, sequence, nodeId, "skipped");
+  }
+
   @Test
   void shouldDeliverEarlyAnswersInOperationOrder() {
     offer();

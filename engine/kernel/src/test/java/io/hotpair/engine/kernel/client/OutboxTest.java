@@ -80,6 +80,11 @@ class OutboxTest implements Outbox.Sender, SessionListener {
     throw new IllegalStateException(reason);
   }
 
+  @Override
+  public void onSkipped(long number, long sequence, int nodeId) {
+    onNoAnswer(number, sequence, nodeId, "skipped");
+  }
+
   private boolean offer() {
     long clientSequence = handedOver + outbox.size() + 1;
     bytes.putLong(0, clientSequence);

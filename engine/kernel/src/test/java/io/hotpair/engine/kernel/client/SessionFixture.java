@@ -111,6 +111,11 @@ abstract class SessionFixture implements SessionListener {
   }
 
   @Override
+  public void onSkipped(long number, long sequence, int nodeId) {
+    onNoAnswer(number, sequence, nodeId, "skipped");
+  }
+
+  @Override
   public void onSessionLost(String reason) {
     told.add(reason);
   }

@@ -226,7 +226,7 @@ class ReceivedSnapshotTest {
     try (LonePrimary node =
         new LonePrimary(
             directory, new ScriptedService(), transfers, Durability.MAPPED, NodeSetup.SCRATCH, 0)) {
-      node.node.compareReplayWith(List.of(new StoredDigest(2, 0, 1, 0)));
+      node.node.compareReplayWith(List.of(new StoredDigest(2, 0, 1, 0)), 0);
       node.adopt(new View(2, 2, 1, List.of(new Member(1, 3))));
       assertTrue(node.node.isReplayUnconfirmed());
 

@@ -64,7 +64,7 @@ class ReplayTest {
         };
     LonePrimary node =
         new LonePrimary(directory, service, transfers, Durability.MAPPED, NodeSetup.SCRATCH, 0);
-    node.node.compareReplayWith(List.of(digests));
+    node.node.compareReplayWith(List.of(digests), 0);
     return node;
   }
 
@@ -108,13 +108,13 @@ class ReplayTest {
       assertEquals(
           List.of(6L, last.digest() + 1, last.digest()),
           List.of(reported.sequence(), reported.stored(), reported.replayed()));
-      assertTrue(reported.isOfPrimary());
+      assertEquals(4, reported.matchedTo());
       assertEquals(6, node.kinds().size(), "it has started no epoch");
     }
   }
 
   @Test
-  void shouldReportAMismatchUnderAnotherPrimaryAsNotThePrimarys() {
+  void shouldReportAMismatchUnderAnotherPrimary() {
     Member other = new Member(1, 3);
     try (LonePrimary node = restart(Baseline.NONE, changed(stored.get(2)))) {
       node.adopt(new View(2, 2, 1, List.of(other)));
@@ -123,7 +123,7 @@ class ReplayTest {
 
       ReplayMismatchException found =
           assertThrows(ReplayMismatchException.class, () -> node.pass(0));
-      assertFalse(found.isOfPrimary());
+
       assertTrue(found.getMessage().contains("records 1 to 6"), found::getMessage);
     }
   }

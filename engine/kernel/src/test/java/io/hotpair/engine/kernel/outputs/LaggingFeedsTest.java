@@ -10,6 +10,7 @@ import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.OutputStreams;
+import io.hotpair.engine.kernel.state.ReplacedRecords;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
@@ -105,6 +106,8 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
     journal.close();
   }
 
+  private ReplacedRecords replaced = new ReplacedRecords(List.of());
+
   private Feed follow(long streamId, long number, long epoch) {
     FollowRequest request = new FollowRequest(1, 1, 1, streamId, "", number, epoch, 1, "");
     Feed feed = new Feed(request, streamId, this, PackLayout.MAX_LENGTH, () -> 0);
@@ -118,6 +121,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
                 streams.lastPosition(streamId),
                 0),
             streams.epoch(),
+            replaced,
             new AheadCheck().isDiverged(feed, streams)));
     Feed back = null;
     for (int turns = 0; back == null && turns < COUNT; turns++) {

@@ -31,6 +31,7 @@ public final class FakeProcess {
   public long incarnation;
   public View view = View.NONE;
   boolean isRunning = true;
+  boolean isLeaving;
   public boolean isObserver;
   public String refusal = "";
 
@@ -152,6 +153,7 @@ public final class FakeProcess {
         .adopted(view.version(), view.epoch())
         .journal(journal.epoch(), journal.sequence())
         .progress(committed, committed)
+        .leaving(isLeaving)
         .timeline(directory.kept.timeline())
         .follows(directory.registerId, directory.ownVersion)
         .forced(journal.epoch(), journal.epoch(), Math.max(0, committed - directory.unsynced));

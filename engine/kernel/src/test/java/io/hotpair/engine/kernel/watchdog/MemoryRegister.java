@@ -18,6 +18,7 @@ import java.util.TreeSet;
 public final class MemoryRegister implements Register {
   static final long CLUSTER_ID = 7;
   static final long ID = 1;
+  private static final long ORIGIN_MS = Instant.parse("2020-01-01T00:00:00Z").toEpochMilli();
 
   private final SortedSet<Integer> nodeIds;
   private final List<View> history = new ArrayList<>();
@@ -28,6 +29,7 @@ public final class MemoryRegister implements Register {
   long clusterId = CLUSTER_ID;
   private long id = ID;
   private boolean isMoved;
+  boolean isCreatedAtOrigin = true;
   long wallClockMs = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
 
   public MemoryRegister(Integer... nodeIds) {
@@ -124,7 +126,8 @@ public final class MemoryRegister implements Register {
 
   @Override
   public long wallClockMs() {
-    return wallClockMs;
+    // A cluster that begins at the clock's origin has the epochs 1, 2 and so on.
+    return isCreatedAtOrigin && read().version() == 0 ? ORIGIN_MS + 1 : wallClockMs;
   }
 
   @Override

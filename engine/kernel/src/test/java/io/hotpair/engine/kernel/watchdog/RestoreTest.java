@@ -47,6 +47,26 @@ class RestoreTest {
   }
 
   @Test
+  void shouldBeginEachNewClusterWithAnotherEpoch() {
+    long[] epochs = new long[2];
+    for (int minutes = 0; minutes < epochs.length; minutes++) {
+      site.killAll();
+      site.register = new MemoryRegister(0, 1);
+      site.register.isCreatedAtOrigin = false;
+      site.register.wallClockMs = minutesLater(minutes);
+      site.startWatchdog();
+      for (int id = 0; id < 2; id++) {
+        site.directories[id].empty();
+        site.start(id);
+      }
+      site.run(200 * MS);
+      epochs[minutes] = site.view().epoch();
+    }
+
+    assertEquals(60_000, epochs[1] - epochs[0]);
+  }
+
+  @Test
   void shouldContinueAboveEveryDiscardedEpochAfterEachRestore() {
     long discarded = switchOver();
     for (int restores = 1; restores <= 3; restores++) {

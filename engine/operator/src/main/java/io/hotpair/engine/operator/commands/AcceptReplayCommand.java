@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Accepts that a changed service replays old operations to other results. Run this on the host"
           + " of a node that has stopped with REPLAY_MISMATCH, then start the same build again.",
-      "The new answers and outputs replace those that clients have received. The decision applies"
+      "The new results replace those that clients have received. Subscribers get a gap instead"
+          + " of the replaced outputs. The decision applies"
           + " only to that mismatch, so a repeated command changes nothing and exits with 1."
     })
 public final class AcceptReplayCommand extends Subcommand {
@@ -58,8 +59,11 @@ public final class AcceptReplayCommand extends Subcommand {
       }
       file.accept(mismatch, why);
       printLine(
-          "the new results are accepted. Start this node with the same build. Other nodes with that"
-              + " build then copy its data by themselves");
+          "the new results are accepted. The outputs from record "
+              + (mismatch.matchedTo() + 1)
+              + " to the journal's end will be reported to subscribers as gone. Start this node"
+              + " with the same build. When it serves, start each other node with that build and an"
+              + " empty directory");
       return 0;
     } catch (IOException e) {
       throw new CommandException("nothing was changed: " + directory + " is not usable: " + e, e);

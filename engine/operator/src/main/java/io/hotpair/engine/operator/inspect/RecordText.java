@@ -169,6 +169,9 @@ final class RecordText {
     if (loss.isPresent()) {
       json.put("lossEpoch", loss.epoch()).put("lossCause", loss.cause().name());
     }
+    if (loss.firstReplaced() != 0) {
+      json.put("firstReplaced", loss.firstReplaced());
+    }
   }
 
   private static int window(RecordFlyweight record) {

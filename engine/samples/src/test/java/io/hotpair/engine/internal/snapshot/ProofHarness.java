@@ -50,6 +50,7 @@ abstract class ProofHarness implements SnapshotEvents, JournalSource {
     EMPTY_SNAPSHOT,
     OMITS_FIELD_OF_DIGEST,
     OMITS_FIELD_OF_ANSWERS,
+    READS_NOT_ALL,
     READ_THROWS,
     OPERATION_THROWS_AFTER_READ
   }
@@ -109,7 +110,7 @@ abstract class ProofHarness implements SnapshotEvents, JournalSource {
           return service;
         };
     node.store.prepare();
-    var subject = new Snapshotter.Subject(tracked, "test", SnapshotFixture.WINDOW);
+    var subject = new Snapshotter.Subject(tracked, "test", SnapshotFixture.WINDOW, true);
     HeapGuard heap =
         new HeapGuard(
             new FixedHeap(
@@ -305,7 +306,7 @@ abstract class ProofHarness implements SnapshotEvents, JournalSource {
       isRestored = true;
       input.poll((frame, offset, length) -> {
         first = frame.getLong(offset);
-        second = frame.getLong(offset + Long.BYTES);
+        second = has(Mistake.READS_NOT_ALL) ? 0 : frame.getLong(offset + Long.BYTES);
       });
     }
 

@@ -65,7 +65,7 @@ class SnapshotFailureTest implements SnapshotEvents {
   void open() {
     node = new SnapshotFixture(directory, FlowKind.KEY_VALUES);
     store = new SnapshotStore(DiskWithSpace.of(() -> freeBytes), directory);
-    var subject = new Snapshotter.Subject(Flaky::new, "test", SnapshotFixture.WINDOW);
+    var subject = new Snapshotter.Subject(Flaky::new, "test", SnapshotFixture.WINDOW, true);
     HeapGuard heap = new HeapGuard(new FakeHeap(), 0);
     keeper =
         new SnapshotManager(

@@ -79,7 +79,7 @@ final class SnapshotFixture implements AutoCloseable, JournalSource {
   }
 
   Snapshotter snapshotter(Supplier<ReplicatedService> services, Pacer pacer) {
-    var subject = new Snapshotter.Subject(services, "test", WINDOW);
+    var subject = new Snapshotter.Subject(services, "test", WINDOW, true);
     return new Snapshotter(
         store,
         this,

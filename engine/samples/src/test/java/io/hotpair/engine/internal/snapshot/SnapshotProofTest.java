@@ -49,6 +49,17 @@ class SnapshotProofTest extends ProofHarness {
   }
 
   @Test
+  void shouldFindStateThatIsNotReadBackWithoutADigestOrAnAnswerThatShowsIt() {
+    shownFrom = Long.MAX_VALUE;
+    launch(Mistake.READS_NOT_ALL);
+
+    appendAndWork();
+
+    assertEquals(List.of("proof failed"), events);
+    assertEquals(1, node.firstSequence());
+  }
+
+  @Test
   void shouldProveAgainOnceTheServiceVersionOfAFixIsActive() {
     versionOfFix = 2;
     launch(Mistake.READ_THROWS);

@@ -74,7 +74,8 @@ class ShadowCommandTest {
     store.prepare();
     try (JournalMaker maker = JournalMaker.open(journal, 0)) {
       var subject =
-          new Snapshotter.Subject(ServiceKind.of(ServiceJar.TALLY, jar)::newService, "test", 64);
+          new Snapshotter.Subject(
+              ServiceKind.of(ServiceJar.TALLY, jar)::newService, "test", 64, true);
       SnapshotEvents events = SnapshotEvents.NONE;
       new SnapshotManager(
               new Snapshotter(
@@ -113,13 +114,16 @@ class ShadowCommandTest {
     }
   }
 
-  /** Builds the sample project's service with one text replacement, and returns the jar's path. */
-  private String changed(String from, String to) throws IOException {
+  /** Builds the sample with replacements: each text is followed by what replaces it. */
+  private String changed(String... edits) throws IOException {
     String source = Files.readString(SOURCE);
-    assertTrue(source.contains(from), "the sample has changed: " + from);
+    for (int i = 0; i < edits.length; i += 2) {
+      assertTrue(source.contains(edits[i]), "the sample has changed: " + edits[i]);
+      source = source.replace(edits[i], edits[i + 1]);
+    }
     Path place = Files.createTempDirectory(directory, "changed");
-    Path file = Files.writeString(place.resolve("TallyService.java"), source.replace(from, to));
-    return ServiceJar.of(place, file).toString();
+    return ServiceJar.of(place, Files.writeString(place.resolve("TallyService.java"), source))
+        .toString();
   }
 
   private CommandRun shadow(String... options) throws IOException {
@@ -206,9 +210,14 @@ class ShadowCommandTest {
   @Test
   void shouldFindWhatTheNewBuildDoesNotTakeFromASnapshot() throws IOException {
     recordTally();
-    String jar = ServiceJar.tally(directory).toString();
+    String jar = changed("return tally;", "return 0;"); // a digest would show it at the restore
     snapshot(jar, 1_000);
-    String forgetful = changed("(buffer, offset, length) -> tally = ", "(buffer, offset, n) -> ");
+    String forgetful =
+        changed(
+            "return tally;",
+            "return 0;",
+            "(buffer, offset, length) -> tally = ",
+            "(buffer, offset, n) -> ");
     CommandRun run =
         shadow("--service=" + ServiceJar.TALLY, "--against=" + jar, "--jar=" + forgetful);
     assertEquals(1, run.exitCode(), run.toString());

@@ -43,6 +43,7 @@ public final class CatchUp {
   private LongSupplier outputsEnd;
 
   private volatile long heldFrom = Long.MAX_VALUE;
+  private volatile long advancingFrom = Long.MAX_VALUE;
 
   /**
    * Creates the catch-up handler of one node.
@@ -109,12 +110,13 @@ public final class CatchUp {
     int work = records.poll(nowNs) + snapshots.poll(nowNs);
     work += outputs == null ? 0 : outputs.poll(nowNs);
     heldFrom = holds.poll(protocol.isAlignedMember(), nowNs);
+    advancingFrom = holds.advancingFrom();
     return work;
   }
 
   /** Handles a heartbeat of a peer. */
-  public void onHeartbeat(int nodeId) {
-    holds.onHeartbeat(nodeId);
+  public void onHeartbeat(int nodeId, long work) {
+    holds.onHeartbeat(nodeId, work);
   }
 
   /** Handles a peer's acknowledgement of the records up to a sequence. */
@@ -130,6 +132,11 @@ public final class CatchUp {
    */
   public long heldFrom() {
     return heldFrom;
+  }
+
+  /** Like {@link #heldFrom}, for the joins that are making progress. Thread-safe. */
+  public long advancingFrom() {
+    return advancingFrom;
   }
 
   /** Returns whether a replica is catching up, other than an inactive node that pulls records. */

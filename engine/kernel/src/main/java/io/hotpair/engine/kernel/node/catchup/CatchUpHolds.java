@@ -9,7 +9,8 @@ import io.hotpair.engine.kernel.model.NodeIds;
  *
  * <p>A replica requests nothing while it verifies or restores a snapshot, which can take minutes. A
  * hold therefore lasts from the replica's first request until the replica has caught up or its
- * heartbeats stop. Used on the sequencing thread.
+ * heartbeats stop. A hold is <em>advancing</em> while the replica has done some work within the
+ * same timeout. Used on the sequencing thread.
  */
 final class CatchUpHolds {
 
@@ -17,6 +18,7 @@ final class CatchUpHolds {
   private final Limit timeoutNs;
   private int active;
   private boolean isAnyJoining;
+  private long advancingFrom = Long.MAX_VALUE;
 
   private static final class Hold {
     private long from;
@@ -24,6 +26,9 @@ final class CatchUpHolds {
     private long requestedTo;
     private long heardAtNs;
     private boolean isHeard;
+    private long work;
+    private long workedAtNs;
+    private boolean hasWorked = true;
     private boolean isPulling;
   }
 
@@ -66,10 +71,17 @@ final class CatchUpHolds {
     return holds[nodeId];
   }
 
-  /** Notes that a replica is alive, so that the records it needs stay protected from pruning. */
-  void onHeartbeat(int nodeId) {
-    if (holds[nodeId] != null) {
-      holds[nodeId].isHeard = true;
+  /**
+   * Notes that a replica is alive, so that the records it needs stay protected from pruning.
+   *
+   * @param work a number that changes while the replica's join advances.
+   */
+  void onHeartbeat(int nodeId, long work) {
+    Hold hold = holds[nodeId];
+    if (hold != null) {
+      hold.isHeard = true;
+      hold.hasWorked |= work != hold.work;
+      hold.work = work;
     }
   }
 
@@ -99,6 +111,7 @@ final class CatchUpHolds {
    */
   long poll(boolean isMember, long nowNs) {
     isAnyJoining = false;
+    advancingFrom = Long.MAX_VALUE;
     long least = Long.MAX_VALUE;
     for (int nodeId = 0; active > 0 && nodeId < holds.length; nodeId++) {
       Hold hold = holds[nodeId];
@@ -109,9 +122,16 @@ final class CatchUpHolds {
         hold.isHeard = false;
         hold.heardAtNs = nowNs;
       }
+      if (hold.hasWorked) {
+        hold.hasWorked = false;
+        hold.workedAtNs = nowNs;
+      }
       if (isMember && !timeoutNs.isExceededBy(nowNs - hold.heardAtNs)) {
         least = Math.min(least, hold.from);
         isAnyJoining |= !hold.isPulling;
+        if (!timeoutNs.isExceededBy(nowNs - hold.workedAtNs)) {
+          advancingFrom = Math.min(advancingFrom, hold.from);
+        }
       } else {
         release(nodeId);
       }
@@ -124,5 +144,12 @@ final class CatchUpHolds {
    */
   boolean isAnyJoining() {
     return isAnyJoining;
+  }
+
+  /**
+   * Returns the first record of the advancing holds at the last poll, or {@link Long#MAX_VALUE}.
+   */
+  long advancingFrom() {
+    return advancingFrom;
   }
 }

@@ -5,16 +5,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a node stops for repair after a background reader has found corrupt data. The node
- * stops only when another node can serve, and keeps serving from memory until then. The nodes of
- * the inactive site stop one at a time, so that the site keeps a copy (X3). Use this class on the
- * sequencing thread.
+ * Decides when a node stops for repair after a background reader has found corrupt data. A member
+ * keeps serving from memory, and asks the watchdog for a view without it. Only the watchdog can
+ * keep two members from stopping at once (S10). The nodes of the inactive site stop one at a time,
+ * so that the site keeps a copy (X3). Use this class on the sequencing thread.
  */
 public final class RepairTrigger {
   private final ReplicaProtocol protocol;
   private final Supplier<@Nullable RuntimeException> corruption;
   private final long maxSilenceNs;
-  private final long primaryDelayNs;
+  private final long roundNs;
   private boolean isCovered;
   private long dueNs;
 
@@ -28,25 +28,25 @@ public final class RepairTrigger {
    *     null if none was found
    * @param maxSilenceNs how long a peer or the watchdog may be silent before it is treated as
    *     possibly dead
-   * @param primaryDelayNs how much longer a primary waits than a standby before it stops. If both
-   *     nodes find corruption, the standby stops first and the primary keeps serving.
+   * @param roundNs the time in which each node of the inactive site gets one turn
    */
   public RepairTrigger(
       ReplicaProtocol protocol,
       Supplier<@Nullable RuntimeException> corruption,
       long maxSilenceNs,
-      long primaryDelayNs) {
+      long roundNs) {
     this.maxSilenceNs = maxSilenceNs;
     this.protocol = protocol;
     this.corruption = corruption;
-    this.primaryDelayNs = primaryDelayNs;
+    this.roundNs = roundNs;
   }
 
   /** Returns the corruption for which the node must stop now, or null if it keeps running. */
   public @Nullable RuntimeException due(long nowNs) {
     RuntimeException found = corruption.get();
     boolean wasCovered = isCovered;
-    isCovered = found != null && canStop(nowNs);
+    protocol.leaving(found != null && protocol.isMember());
+    isCovered = found != null && !protocol.isMember() && isPrimaryServing(nowNs);
     if (!isCovered) {
       return null;
     }
@@ -61,7 +61,7 @@ public final class RepairTrigger {
       return found;
     }
     if (heardSinceDue(mates, nowNs) == mates || nowNs - dueNs >= maxSilenceNs) {
-      waitUntil(dueNs + primaryDelayNs);
+      waitUntil(dueNs + roundNs);
     }
     return null;
   }
@@ -75,13 +75,13 @@ public final class RepairTrigger {
     return 1L << protocol.self().nodeId();
   }
 
-  /** The inactive nodes' turns are spread over one delay, so that their retries never coincide. */
+  /** The inactive nodes' turns are spread over one round, so that their retries never coincide. */
   private long firstDelayNs(long mates) {
     if (mates == 0) {
-      return isPrimary() ? primaryDelayNs : 0;
+      return 0;
     }
     int turn = Long.bitCount(mates & (ownBit() - 1));
-    return primaryDelayNs + primaryDelayNs * turn / (Long.bitCount(mates) + 1);
+    return roundNs + roundNs * turn / (Long.bitCount(mates) + 1);
   }
 
   /**
@@ -109,28 +109,14 @@ public final class RepairTrigger {
   }
 
   /**
-   * Returns whether another node could keep serving if this node stopped. The watchdog must be
-   * reachable too, because the other node would otherwise keep waiting for this node.
+   * Returns whether the next launch would find the primary and the watchdog that a repair needs.
    */
-  private boolean canStop(long nowNs) {
-    if (protocol.watchdogSilentNs(nowNs) > maxSilenceNs) {
-      return false;
-    }
+  private boolean isPrimaryServing(long nowNs) {
     View view = protocol.view();
-    for (int i = 0; i < view.members().size(); i++) {
-      int nodeId = view.members().get(i).nodeId();
-      boolean canServe =
-          nodeId != protocol.self().nodeId() && (isPrimary() || nodeId == view.primaryId());
-      if (canServe
-          && protocol.peers().version(nodeId) == view.version()
-          && protocol.peers().silentNs(nodeId, nowNs) <= maxSilenceNs) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private boolean isPrimary() {
-    return protocol.view().primaryId() == protocol.self().nodeId();
+    return view.version() > 0
+        && view.primaryId() != protocol.self().nodeId()
+        && protocol.watchdogSilentNs(nowNs) <= maxSilenceNs
+        && protocol.peers().version(view.primaryId()) == view.version()
+        && protocol.peers().silentNs(view.primaryId(), nowNs) <= maxSilenceNs;
   }
 }

@@ -1,8 +1,6 @@
 package io.hotpair.engine.kernel.node.pipeline;
 
-import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.StoredDigest;
-import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.journal.Journal;
 import java.util.Comparator;
@@ -22,7 +20,6 @@ public final class ReplayCheck {
 
   private final ReplicatedState state;
   private final Journal journal;
-  private final SharedRole sharedRole;
 
   /** Sorted by sequence. Empty once the replay has passed them all. */
   private volatile List<StoredDigest> stored = List.of();
@@ -30,30 +27,34 @@ public final class ReplayCheck {
   private int index;
   private long matchedTo;
 
+  /** The record at which an earlier launch of this build has differed, or 0. */
+  private long differedAt;
+
   /** The record of the next stored digest. It stays at a digest that differs. */
   private volatile long next = NEVER;
 
   /** The last record in the node's own journal that has a stored digest, or 0. */
   private volatile long last;
 
-  ReplayCheck(ReplicatedState state, Journal journal, SharedRole sharedRole) {
+  ReplayCheck(ReplicatedState state, Journal journal) {
     this.state = state;
     this.journal = journal;
-    this.sharedRole = sharedRole;
   }
 
   /**
    * Sets the stored digests. Those beyond the journal count if the primary sends the same records
    * again. Call this before the node's threads start.
    */
-  void expect(List<StoredDigest> digests, long applied) {
+  void expect(List<StoredDigest> digests, long differedAt, long applied) {
     stored =
         digests.stream()
             .filter(digest -> digest.hasHistory() && digest.sequence() > applied)
             .sorted(Comparator.comparingLong(StoredDigest::sequence))
             .toList();
     last = lastInJournal(NEVER);
-    onRestored(applied);
+    matchedTo = applied;
+    this.differedAt = differedAt;
+    advancePast(applied);
   }
 
   /** Stops waiting for records that are gone. Call this on the sequencing thread. */
@@ -74,8 +75,16 @@ public final class ReplayCheck {
     return 0;
   }
 
-  /** Passes over the digests up to a snapshot, whose records this process does not replay. */
-  void onRestored(long sequence) {
+  /**
+   * Passes over the digests up to a snapshot, whose records this process does not replay.
+   *
+   * @param applied the last record before the snapshot replaced the state
+   * @throws ReplayMismatchException if a build that has differed would escape its comparison (S10)
+   */
+  void onRestored(long applied, long sequence) {
+    if (applied < differedAt) {
+      throw ReplayMismatchException.ofEarlierLaunch(matchedTo, differedAt);
+    }
     matchedTo = sequence;
     advancePast(sequence);
   }
@@ -108,8 +117,8 @@ public final class ReplayCheck {
       if (own.epoch() == epoch && own.history() == history) {
         long replayed = state.digest();
         if (replayed != own.digest()) {
-          boolean isPrimary = sharedRole.role() == NodeRole.PRIMARY;
-          throw new ReplayMismatchException(matchedTo, sequence, own.digest(), replayed, isPrimary);
+
+          throw new ReplayMismatchException(matchedTo, sequence, own.digest(), replayed);
         }
         matchedTo = sequence;
       }

@@ -54,8 +54,8 @@ final class ReplayFeed {
   }
 
   /** Compares the replay with stored digests. Call this before the first poll. */
-  void compareWith(List<StoredDigest> digests) {
-    check.expect(digests, next - 1);
+  void compareWith(List<StoredDigest> digests, long differedAt) {
+    check.expect(digests, differedAt, next - 1);
     isCheckPending = check.isPending();
   }
 

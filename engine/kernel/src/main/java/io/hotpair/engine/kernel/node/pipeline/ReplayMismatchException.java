@@ -7,20 +7,28 @@ public final class ReplayMismatchException extends RuntimeException {
   private final long sequence;
   private final long stored;
   private final long replayed;
-  private final boolean isOfPrimary;
+  private final long matchedTo;
 
-  ReplayMismatchException(
-      long matchedTo, long sequence, long stored, long replayed, boolean isOfPrimary) {
+  ReplayMismatchException(long matchedTo, long sequence, long stored, long replayed) {
     super(
         "the replay of records "
             + (matchedTo + 1)
             + " to "
             + sequence
             + " has other results than this node had before");
+    this.matchedTo = matchedTo;
     this.sequence = sequence;
     this.stored = stored;
     this.replayed = replayed;
-    this.isOfPrimary = isOfPrimary;
+  }
+
+  /** Reports a mismatch of an earlier launch, whose records a snapshot has replaced since. */
+  static ReplayMismatchException ofEarlierLaunch(long matchedTo, long sequence) {
+    return new ReplayMismatchException(matchedTo, sequence, 0, 0)
+        .withMessage(
+            "this build has replayed the records up to "
+                + sequence
+                + " to other results, and the primary's snapshot has replaced them since");
   }
 
   private ReplayMismatchException(ReplayMismatchException found, String message) {
@@ -28,7 +36,7 @@ public final class ReplayMismatchException extends RuntimeException {
     sequence = found.sequence;
     stored = found.stored;
     replayed = found.replayed;
-    isOfPrimary = found.isOfPrimary;
+    matchedTo = found.matchedTo;
   }
 
   /** Returns the same mismatch with a message for the operator. */
@@ -49,8 +57,8 @@ public final class ReplayMismatchException extends RuntimeException {
     return replayed;
   }
 
-  /** Returns whether this node was the primary. Any other node replays only under a primary. */
-  public boolean isOfPrimary() {
-    return isOfPrimary;
+  /** Returns the last record up to which the results are known to be unchanged. */
+  public long matchedTo() {
+    return matchedTo;
   }
 }

@@ -88,6 +88,17 @@ final class InProcessClient {
     }
   }
 
+  void onNoAnswer(long clientSequence, boolean isSkip) {
+    if (!settle(clientSequence)) {
+      return;
+    }
+    if (isSkip) {
+      answers.onSkipped(clientSequence);
+    } else {
+      answers.onNoAnswer(clientSequence, ReplyCache.INVALID_LENGTH);
+    }
+  }
+
   void onDropped(long clientSequence) {
     if (settle(clientSequence)) {
       answers.onDropped(clientSequence);

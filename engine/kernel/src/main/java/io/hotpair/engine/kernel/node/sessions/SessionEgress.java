@@ -274,8 +274,9 @@ final class SessionEgress extends SendQueue.Sender {
    */
   private Result sendCached(Status status, long clientSequence) {
     ReplyCache replies = session.replies();
+    Status refusal = replies.isSkip(clientSequence) ? Status.SKIPPED : Status.NO_ANSWER;
     return send(
-        replies.isRefusal(clientSequence) ? Status.NO_ANSWER : status,
+        replies.isRefusal(clientSequence) ? refusal : status,
         clientSequence,
         replies.sequence(clientSequence),
         replies.buffer(clientSequence),
@@ -396,6 +397,10 @@ final class SessionEgress extends SendQueue.Sender {
       count++;
     }
     if (nameReplyDue != null) {
+      long olderNs = session.times().olderNs();
+      if (olderNs != 0 && needsRetry(send(Status.NAME_TIME, 0, olderNs, nameReplyDue, 0))) {
+        return count;
+      }
       if (needsRetry(
           send(
               Status.SESSION_NAME,

@@ -22,6 +22,7 @@ public final class NodeReport {
   private long held;
   private long appended;
   private long complete;
+  private boolean isLeaving;
   private long committed;
   private long applied;
   private long registerId;
@@ -96,6 +97,16 @@ public final class NodeReport {
   /** Returns whether the node's journal has all that a member had acknowledged. */
   public boolean vouchesFor(Member member) {
     return complete == member.incarnation();
+  }
+
+  /** Sets whether the node asks for a view without it (S10). */
+  public NodeReport leaving(boolean value) {
+    isLeaving = value;
+    return this;
+  }
+
+  public boolean isLeaving() {
+    return isLeaving;
   }
 
   /** Sets the highest sequence numbers that the node knows to be committed and has applied. */
@@ -179,6 +190,7 @@ public final class NodeReport {
         .journal(other.lastEpoch, other.held)
         .appended(other.appended)
         .complete(other.complete)
+        .leaving(other.isLeaving)
         .progress(other.committed, other.applied)
         .follows(other.registerId, other.ownVersion)
         .timeline(other.timeline)

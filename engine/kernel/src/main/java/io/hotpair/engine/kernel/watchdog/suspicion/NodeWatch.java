@@ -291,7 +291,9 @@ public final class NodeWatch {
     return earlier.compareTo(current) > 0 ? earlier : current;
   }
 
-  /** Returns the last record of a history that the node has set aside, or the start (R6). */
+  /**
+   * Returns the last record of the longest history that the node has set aside, or the start (R6).
+   */
   public Position abandonedEnd() {
     return abandonedEnd;
   }

@@ -37,7 +37,7 @@ public final class FailoverRule {
   }
 
   /**
-   * Decides whether the view must change because members have died.
+   * Decides whether the view must change because members have died, or ask to leave.
    *
    * @param grantedAtNs when this watchdog issued the view, or {@link NodeWatch#NEVER}.
    */
@@ -53,7 +53,7 @@ public final class FailoverRule {
       }
     }
     if (dead == 0) {
-      return Verdict.KEEP;
+      return LeaveRule.judge(view, nodes, this, nowNs);
     }
     return dead == members.size()
         ? coldStart.judge(view, former, evidenceNs <= grantedAtNs, nowNs)

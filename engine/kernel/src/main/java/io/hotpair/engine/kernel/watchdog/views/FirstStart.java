@@ -19,8 +19,10 @@ import java.util.stream.Stream;
  */
 public final class FirstStart {
   private final NodeTable nodes;
+  private final RestartEpoch epochs;
 
-  public FirstStart(NodeTable nodes) {
+  public FirstStart(NodeTable nodes, RestartEpoch epochs) {
+    this.epochs = epochs;
     this.nodes = nodes;
   }
 
@@ -41,8 +43,9 @@ public final class FirstStart {
           Blocker.of(new Reason.FirstStartIncomplete(AwaitedNode.ids(missing)), missing));
     }
     NodeWatch first = awaited.get(0);
+    long base = Ballot.base(registerId);
     return NextView.firstStart(
-        Ballot.base(registerId), new Member(first.nodeId(), first.report().incarnation()));
+        base, epochs.first(base), new Member(first.nodeId(), first.report().incarnation()));
   }
 
   /**

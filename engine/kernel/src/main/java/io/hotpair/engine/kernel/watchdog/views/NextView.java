@@ -12,13 +12,13 @@ import java.util.List;
 
 /**
  * Builds every view that can follow another one. {@link FirstStart}, {@link FailoverRule}, {@link
- * ColdStart}, {@link SwitchoverRule}, {@link AdmissionRule}, {@link SiteSwitchRule}, {@link
- * io.hotpair.engine.kernel.watchdog.StandbyRole} and {@link
+ * LeaveRule}, {@link ColdStart}, {@link SwitchoverRule}, {@link AdmissionRule}, {@link
+ * SiteSwitchRule}, {@link io.hotpair.engine.kernel.watchdog.StandbyRole} and {@link
  * io.hotpair.engine.kernel.watchdog.OperatorActions} decide which case applies.
  *
  * <pre>
  *   reason                         epoch         primary            members
- *   FIRST_START                    the ballot's  the first node     the primary only
+ *   FIRST_START                    unused        the first node     the primary only
  *   MEMBER_DROPPED                 same          same               the survivors
  *   PRIMARY_REPLACED               next          the most advanced  the survivors
  *   MOVED                          next          another member     same
@@ -34,14 +34,14 @@ import java.util.List;
  * </pre>
  *
  * <p>The version rises by one, except that FIRST_START, TAKEN_OVER and FORCED count from their
- * {@link Ballot}. {@link RestartEpoch} chooses the epoch of a cold start. A view also gets a new
- * epoch if it starts a timeline, or if a takeover has to overtake an abandoned epoch (R2).
+ * {@link Ballot}. {@link RestartEpoch} chooses the epoch of a first or cold start. A view also gets
+ * a new epoch if it starts a timeline, or if a takeover has to overtake an abandoned epoch (R2).
  */
 public final class NextView {
   private NextView() {}
 
-  static Verdict.Grant firstStart(long base, Member first) {
-    View next = new View(base + 1, base + 1, first.nodeId(), List.of(first));
+  static Verdict.Grant firstStart(long base, long epoch, Member first) {
+    View next = new View(base + 1, epoch, first.nodeId(), List.of(first));
     return new Verdict.Grant(next, GrantReason.FIRST_START, first.nodeId());
   }
 

@@ -5,7 +5,8 @@ import io.hotpair.engine.kernel.watchdog.ports.Register;
 import io.hotpair.engine.protocol.View;
 
 /**
- * Chooses the epoch of a cold start so that no epoch is issued twice, even after a restore.
+ * Chooses the epoch of a first start or a cold start so that no epoch is issued twice, even after a
+ * restore.
  *
  * <p>If all directories are replaced with older copies, the cluster cannot detect the rollback. The
  * discarded history may already have used the register's next epoch. Reusing that epoch is unsafe,
@@ -48,15 +49,24 @@ public final class RestartEpoch {
     hasIssuedEpoch = true;
   }
 
+  /**
+   * Returns the first epoch of a new cluster. A subscriber of an earlier cluster at the same
+   * addresses must not find its own epoch again (O11). A later ballot's base is random already.
+   */
+  long first(long base) {
+    return base > 0 ? base + 1 : unusedFrom(0, 1);
+  }
+
   /** Returns the epoch for a cold start that follows the given view. */
   long after(View view) {
     long next = NextView.nextEpoch(view);
-    if (hasIssuedEpoch) {
-      return next;
-    }
+    return hasIssuedEpoch ? next : unusedFrom(Ballot.baseOf(view.version()), next);
+  }
+
+  private long unusedFrom(long base, long next) {
     long elapsedMs = register.wallClockMs() - ORIGIN_MS;
-    long byClock = Ballot.baseOf(view.version()) + elapsedMs;
-    return byClock > next && elapsedMs < MAX_ELAPSED_MS
+    long byClock = base + elapsedMs;
+    return byClock >= next && elapsedMs < MAX_ELAPSED_MS
         ? byClock
         : next + 1 + register.draw() % MAX_RANDOM_STEP;
   }

@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RepairTriggerTest {
   private static final long SILENCE_NS = 100;
@@ -21,6 +22,7 @@ class RepairTriggerTest {
   private static final int SELF = 0;
   private static final List<Member> MEMBERS =
       List.of(new Member(SELF, 1), new Member(1, 1), new Member(2, 1));
+  private static final List<Member> OTHERS = MEMBERS.subList(1, 3);
 
   private final ReplicaProtocol protocol =
       new ReplicaProtocol(SELF, new EpochTable(), ProtocolSettings.DEFAULT, Durability.MAPPED);
@@ -28,9 +30,9 @@ class RepairTriggerTest {
   private final RepairTrigger trigger =
       new RepairTrigger(protocol, () -> corruption, SILENCE_NS, DELAY_NS);
 
-  private void installViewWithPrimary(int primaryId) {
+  private void install(long version, int primaryId, List<Member> members) {
     protocol.onRegistered(1);
-    protocol.installView(new View(VERSION, VERSION, primaryId, MEMBERS));
+    protocol.installView(new View(version, version, primaryId, members));
   }
 
   private void hear(int nodeId, long version, long atNs) {
@@ -56,9 +58,9 @@ class RepairTriggerTest {
     "1, 4, 0, 0, false", // the primary has not installed the view
     "2, 5, 0, 0, false" // only another standby is heard
   })
-  void shouldStopAStandbyOnlyIfThePrimaryCanServeWithoutIt(
+  void shouldStopOutsideTheViewOnlyIfThePrimaryServes(
       int heardId, long version, long peerSilentNs, long watchdogSilentNs, boolean isDue) {
-    installViewWithPrimary(1);
+    install(VERSION, 1, OTHERS);
     hear(heardId, version, START_NS - peerSilentNs);
     hearWatchdog(START_NS - watchdogSilentNs);
 
@@ -67,22 +69,26 @@ class RepairTriggerTest {
 
   @Test
   void shouldNotStopWithoutCorruption() {
-    installViewWithPrimary(1);
+    install(VERSION, 1, OTHERS);
     corruption = null;
 
     assertFalse(isDueWhileAllAreHeard(START_NS));
+    assertFalse(protocol.isLeaving());
   }
 
-  @Test
-  void shouldStopAPrimaryOnlyAfterAStandbyWasHeardForTheWholeDelay() {
-    installViewWithPrimary(SELF);
-    assertFalse(isDueWhileAllAreHeard(START_NS));
-    long laterNs = START_NS + DELAY_NS;
-    hearWatchdog(laterNs);
-    assertNull(trigger.due(laterNs), "the standby has stopped for its own repair");
+  @ParameterizedTest
+  @ValueSource(ints = {SELF, 1})
+  void shouldServeUntilAViewHasRemovedTheMember(int primaryId) {
+    install(VERSION - 1, primaryId, MEMBERS);
+    for (long nowNs = START_NS; nowNs < START_NS + 10 * DELAY_NS; nowNs += SILENCE_NS) {
+      hearWatchdog(nowNs);
+      hear(1, VERSION - 1, nowNs);
+      assertNull(trigger.due(nowNs));
+      assertTrue(protocol.isLeaving());
+    }
 
-    assertFalse(isDueWhileAllAreHeard(laterNs));
-    assertFalse(isDueWhileAllAreHeard(laterNs + DELAY_NS - 1));
-    assertTrue(isDueWhileAllAreHeard(laterNs + DELAY_NS));
+    protocol.installView(new View(VERSION, VERSION, 1, OTHERS));
+
+    assertTrue(isDueWhileAllAreHeard(START_NS + 10 * DELAY_NS));
   }
 }

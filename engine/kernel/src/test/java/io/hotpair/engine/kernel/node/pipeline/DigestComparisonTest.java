@@ -56,7 +56,7 @@ class DigestComparisonTest {
   @Test
   void shouldTakeAcceptedResultsForOldOnlyOnceThePrimaryHasThemToo() {
     LongStream.rangeClosed(2, 12).forEach(sequence -> epochs.onRecord(1, sequence));
-    lossEpoch.onResultsReplaced(8, 1);
+    lossEpoch.onResultsReplaced(0, 8, 1);
     own.put(4, 40);
     own.put(8, 80);
     onDigest(4, 40);

@@ -2,17 +2,18 @@ package io.hotpair.engine.kernel.node.pipeline;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotpair.engine.kernel.model.StoredDigest;
 import io.hotpair.engine.kernel.node.LogRig;
 import io.hotpair.engine.kernel.node.ScriptedService;
 import io.hotpair.engine.kernel.node.Silent;
-import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.record.SkipTable;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -26,12 +27,13 @@ class ReplayCheckTest {
             Journal.class, (method, any) -> method.equals("epochs") ? epochs : SkipTable.NONE);
     ReplicatedState state =
         new ReplicatedState(new ScriptedService(), Silent.of(AnswerOutput.class), 16);
-    ReplayCheck check = new ReplayCheck(state, journal, new SharedRole());
+    ReplayCheck check = new ReplayCheck(state, journal);
     int history = StoredDigest.historyOf(0, 7, SkipTable.NONE);
     check.expect(
         LongStream.of(10, 20)
             .mapToObj(at -> new StoredDigest(at, state.digest(), 1, history))
             .toList(),
+        0,
         5);
     assertEquals(5, check.confirmedTo());
     assertFalse(check.isDue(9));
@@ -41,5 +43,17 @@ class ReplayCheckTest {
 
     check.compare(1, 20, 7);
     assertEquals(Long.MAX_VALUE, check.confirmedTo());
+  }
+
+  @Test
+  void shouldNotLetASnapshotReplaceTheRecordsAtWhichTheBuildHasDiffered() {
+    ReplicatedState state =
+        new ReplicatedState(new ScriptedService(), Silent.of(AnswerOutput.class), 16);
+    ReplayCheck check = new ReplayCheck(state, Silent.of(Journal.class));
+    check.expect(List.of(), 10, 5);
+
+    assertEquals(
+        10, assertThrows(ReplayMismatchException.class, () -> check.onRestored(9, 100)).sequence());
+    check.onRestored(10, 100);
   }
 }

@@ -111,6 +111,17 @@ public final class HotpairTarget implements LoadTarget, AnswerListener {
     sink.onAnswer(clientSequence, nodeId, System.nanoTime(), buffer, offset, length);
   }
 
+  /** The load goes on, and an empty answer fails a comparison with the reference run's. */
+  @Override
+  public void onNoAnswer(long clientSequence, long sequence, int nodeId, String reason) {
+    onAnswer(clientSequence, sequence, nodeId, new UnsafeBuffer(0, 0), 0, 0);
+  }
+
+  @Override
+  public void onSkipped(long clientSequence, long sequence, int nodeId) {
+    onNoAnswer(clientSequence, sequence, nodeId, "");
+  }
+
   @Override
   public void onSessionLost(String reason) {
     throw new CommandException(

@@ -28,6 +28,7 @@ public enum Situation {
   LAST_SNAPSHOT("a node stores a snapshot at its shutdown"),
   SNAPSHOT_OF_JOINER("a joining replica takes a snapshot"),
   SNAPSHOT_OF_INACTIVE_NODE("a node of the inactive site takes a snapshot"),
+  LEAVING_FOR_REPAIR("a member with corrupt files asks to leave the view"),
   REPAIR_FROM_PEER("a node with corrupt files repairs itself from its peer"),
   JOURNAL_SET_ASIDE("a node sets an abandoned history aside"),
   SHARED_HISTORY_KEPT("such a node keeps all records that both histories share"),

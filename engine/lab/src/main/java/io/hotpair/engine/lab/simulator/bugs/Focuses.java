@@ -165,6 +165,8 @@ public final class Focuses {
       case NEVER_EXPIRE_SESSIONS -> detectedBy("everything-is-bounded").kind(RunKind.LONG_LIFE);
       case REPAIR_WITHOUT_A_SERVING_PEER ->
           detectedBy("repair-keeps-a-copy", Fault.CORRUPTION, Fault.CRASH, Fault.SNAPSHOT);
+      case STOP_FOR_A_REPAIR_AS_A_MEMBER ->
+          detectedBy("members-leave-first", Fault.CORRUPTION, Fault.SNAPSHOT);
       case FORGET_THE_REPLY_CACHE -> detectedBy("all-is-well-again", Fault.CUT_CLIENT);
     };
   }

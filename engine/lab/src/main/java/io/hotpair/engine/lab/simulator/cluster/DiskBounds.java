@@ -147,7 +147,7 @@ final class DiskBounds {
       long needed =
           Math.min(
               snapshots.get(settings.keep() - 1).sequence() + 1,
-              disk.last() - settings.holdRecords());
+              Math.min(node.pipeline().advancingFrom(), disk.last() - settings.holdRecords()));
       if (disk.laterSegments().floor(needed) != null) {
         fail("keeps the records from " + disk.first() + ", and needs those from " + needed);
       }

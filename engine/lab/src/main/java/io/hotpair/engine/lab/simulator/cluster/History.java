@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.kernel.model.SessionIds;
 import io.hotpair.engine.kernel.state.CloseRecord;
 import io.hotpair.engine.kernel.state.LinkSession;
+import io.hotpair.engine.kernel.state.ReplacedRecords;
 import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.service.GuestResult;
@@ -47,6 +48,10 @@ public final class History {
   private final Long2ObjectHashMap<Known> outputs = new Long2ObjectHashMap<>();
   private final Map<OutputName, Long> namedOutputs = new HashMap<>();
   private final Long2LongHashMap released = new Long2LongHashMap(NONE);
+
+  /** The records that an accepted replay has replaced, by the loss epoch of its report. */
+  private final Map<Long, ReplacedRecords.Range> replaced = new HashMap<>();
+
   private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
   private long releasedPosition;
   private long answered;
@@ -250,11 +255,25 @@ public final class History {
   }
 
   /** Checks that a loss epoch and a number name one output, even across lost histories (O11). */
-  void onOutputIn(long lossEpoch, long streamId, long number, long stateHash) {
+  void onOutputIn(long lossEpoch, long streamId, long number, long madeBy, long stateHash) {
+    if (replaced.containsKey(lossEpoch) && replaced.get(lossEpoch).contains(madeBy)) {
+      throw new Violation(
+          "one-output-per-name", "an output of the replaced record " + madeBy + " is served");
+    }
     OutputName name = new OutputName(streamId, lossEpoch, number);
     if (lossEpoch != 0 && namedOutputs.computeIfAbsent(name, key -> stateHash) != stateHash) {
       throw new Violation("one-output-per-name", "two different outputs are " + name);
     }
+  }
+
+  void onReplaced(long lossEpoch, long first, long last) {
+    replaced.put(lossEpoch, new ReplacedRecords.Range(first, last));
+  }
+
+  /** The record of an output that no subscriber has received is unknown. */
+  private boolean mayBeReplaced(long streamId, long number) {
+    long madeBy = madeBy(streamId, number);
+    return replaced.values().stream().anyMatch(range -> madeBy == NONE || range.contains(madeBy));
   }
 
   /** Returns the record that has produced an output, or 0 if no subscriber has received it. */
@@ -301,7 +320,7 @@ public final class History {
    * Checks that retention or corruption explains the range of outputs that a subscriber cannot get.
    */
   void onOutputsMissing(String name, long streamId, long from, long to) {
-    if (!isReleased(streamId, to)) {
+    if (!isReleased(streamId, to) && !mayBeReplaced(streamId, to)) {
       throw new Violation("outputs-are-kept", name + " cannot get outputs " + from + " to " + to);
     }
   }

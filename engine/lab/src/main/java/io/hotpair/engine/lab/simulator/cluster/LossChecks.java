@@ -94,6 +94,9 @@ public final class LossChecks {
       return; // the first RULES record reports the loss of a whole history
     }
     LossField loss = LossField.ofStored(record);
+    if (loss.firstReplaced() != 0) {
+      sim.history().onReplaced(loss.epoch(), loss.firstReplaced(), record.sequence() - 1);
+    }
     if (loss.isPresent()) {
       sim.reach(Situation.LOSS_REPORTED);
       if (hasRules

@@ -91,4 +91,9 @@ public final class NameHolder implements SessionListener {
   public void onNoAnswer(long number, long sequence, int nodeId, String reason) {
     FullNameTable.require(false, "answers a session that has sent nothing");
   }
+
+  @Override
+  public void onSkipped(long number, long sequence, int nodeId) {
+    FullNameTable.require(false, "answers a session that has sent nothing");
+  }
 }

@@ -57,6 +57,9 @@ final class NodeExits {
       return;
     }
     sim.event(node.name(), "stops with " + error.getClass().getSimpleName());
+    if (error instanceof RepairNeededException && node.protocol().isMember()) {
+      throw new Violation("members-leave-first", node.name() + " stops for a repair as a member");
+    }
     long failedAt = node.pipeline().replicated().failedAt();
     if (error instanceof SimService.Poisoned) {
       requireDoubt(true);
@@ -70,7 +73,8 @@ final class NodeExits {
       storage.onFailure(error);
     } else if (error instanceof ReplayMismatchException) {
       node.crash(false, laterNs);
-      node.services().replays().onMismatch(storage.onFailure(error));
+      storage.onFailure(error);
+      node.services().replays().onMismatch();
     } else if (error instanceof Diverged) {
       node.crash(false, laterNs); // NodeTrace has checked the cause
     } else if (storage.explains(error)) {

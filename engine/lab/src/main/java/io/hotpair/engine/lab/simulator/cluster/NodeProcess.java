@@ -115,7 +115,7 @@ final class NodeProcess {
                 trace,
                 new NodeClocks(timestamps, this::readClock)),
             setup);
-    pipeline.restoreWith(node.services().restorer());
+    pipeline.restoreWith(node.services().restorer(files.snapshots().checkedInPlace()));
     storage.start(pipeline, setup.outputs());
     node.points().requireAlive();
     node.points().disarm();

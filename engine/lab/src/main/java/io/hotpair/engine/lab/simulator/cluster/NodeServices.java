@@ -46,8 +46,8 @@ final class NodeServices {
     return (sim.seed() + node.id()) % 2 == 0;
   }
 
-  StateRestorer restorer() {
-    return isEmbedded() ? StateRestorer.IN_PLACE : StateRestorer.intoNew(this::newSuccessor);
+  StateRestorer restorer(StateRestorer inPlace) {
+    return isEmbedded() ? inPlace : StateRestorer.intoNew(this::newSuccessor);
   }
 
   private ReplicatedService newSuccessor() {

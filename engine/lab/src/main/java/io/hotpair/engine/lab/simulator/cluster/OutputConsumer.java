@@ -173,7 +173,8 @@ final class OutputConsumer implements OutputMerge.Taker {
     }
     long hash = taken.buffer().getLong(taken.offset());
     sim.history().onOutput(name, streamId, taken.number(), taken.madeBy(), hash);
-    sim.history().onOutputIn(subscription.lossEpoch(), streamId, taken.number(), hash);
+    sim.history()
+        .onOutputIn(subscription.lossEpoch(), streamId, taken.number(), taken.madeBy(), hash);
     checkAgainstState(taken.number(), taken.madeBy());
     number = taken.number();
     epoch = taken.epoch();

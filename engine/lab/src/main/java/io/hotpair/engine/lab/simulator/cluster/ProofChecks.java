@@ -205,10 +205,16 @@ final class ProofChecks {
     }
   }
 
-  /** To make room, a node may delete a snapshot without a proof, if its journal leads there. */
+  /**
+   * A node may delete a snapshot without a proof if an installed one has superseded it, or to make
+   * room, if its journal leads there.
+   */
   void onDeleted(Path path, boolean lacksRoom) {
     long sequence = sequenceOf(path, STORED);
-    if (node.isUp() && sequence > 0 && !(lacksRoom && hasStartBefore(sequence))) {
+    if (node.isUp()
+        && sequence > 0
+        && sequence + 1 >= node.journal().firstSequence()
+        && !(lacksRoom && hasStartBefore(sequence))) {
       onPruning("deletes the snapshot " + path.getFileName());
     }
   }

@@ -3,7 +3,6 @@ package io.hotpair.engine.lab.simulator.cluster;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.storage.DigestFile;
 import io.hotpair.engine.internal.storage.MismatchFile;
-import io.hotpair.engine.internal.storage.RepairNeededException;
 import io.hotpair.engine.kernel.model.Capacities;
 import io.hotpair.engine.kernel.model.Capacity;
 import io.hotpair.engine.kernel.model.Limit;
@@ -146,8 +145,8 @@ final class ReplayChecks {
     }
   }
 
-  /** Handles the failure that a stopped node has reported for a mismatch. */
-  void onMismatch(Throwable reported) {
+  /** Handles a node that has stopped at a mismatch. */
+  void onMismatch() {
     if (change != null) {
       requireUnchanged(change.before(), node.disk());
       sim.reach(Situation.CHANGED_SERVICE);
@@ -155,9 +154,7 @@ final class ReplayChecks {
       return;
     }
     require(sim.checks().hasHadFlippedBit(node.id()), "finds a mismatch in an unchanged service");
-    if (!(reported instanceof RepairNeededException)) {
-      accept();
-    }
+    accept();
   }
 
   private void requireUnchanged(SimDisk before, SimDisk now) {

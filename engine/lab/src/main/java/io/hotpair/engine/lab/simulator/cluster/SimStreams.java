@@ -261,7 +261,9 @@ public final class SimStreams implements NodeStreams {
         return SendResult.NOT_CONNECTED;
       }
       boolean isAnswer = status == AnswerStatus.OK || status == AnswerStatus.REPEAT;
-      if (isAnswer || (status == AnswerStatus.NO_ANSWER && sequence > 0)) {
+      if (isAnswer
+          || status == AnswerStatus.SKIPPED
+          || (status == AnswerStatus.NO_ANSWER && sequence > 0)) {
         byte[] bytes = new byte[length];
         payload.getBytes(offset, bytes);
         sim.history().onAnswer(node.name(), sessionId, clientSequence, sequence, bytes);

@@ -203,6 +203,11 @@ final class Visitors implements SessionListener {
   }
 
   @Override
+  public void onSkipped(long clientSequence, long sequence, int nodeId) {
+    throw violation("is told of a skip that no operator has made");
+  }
+
+  @Override
   public void onQueryAnswer(
       long number, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
     advance();

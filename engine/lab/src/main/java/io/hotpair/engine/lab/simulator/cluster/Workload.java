@@ -269,7 +269,7 @@ final class Workload implements SessionListener {
   AnswerHandler tap(AnswerHandler session) {
     return (nodeId, status, id, number, sequence, buffer, offset, length) -> {
       switch (status) {
-        case OK, REPEAT, NO_ANSWER -> {
+        case OK, REPEAT, NO_ANSWER, SKIPPED -> {
           if (id >= firstSessionId) {
             arrived = Math.max(arrived, number);
           }
@@ -285,7 +285,8 @@ final class Workload implements SessionListener {
   public void onAnswer(
       long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
     complete(clientSequence, sequence);
-    if (isAsking && length > 0) { // a skipped operation has an empty answer
+    if (isAsking
+        && length > 0) { // before rules version 12, a skipped operation has an empty answer
       onCount(buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN));
     }
   }
@@ -296,6 +297,13 @@ final class Workload implements SessionListener {
       onEvicted(clientSequence);
     } else if (!SimService.isLongAnswer(complete(clientSequence, sequence).bytes(), 0)) {
       throw violation("answers", "is refused a short answer");
+    }
+  }
+
+  @Override
+  public void onSkipped(long clientSequence, long sequence, int nodeId) {
+    if (!SimService.isPoison(complete(clientSequence, sequence).bytes())) {
+      throw violation("answers", "is told of a skip that no operator has made");
     }
   }
 

@@ -76,6 +76,8 @@ public enum InjectedBug {
    * restore them (B3).
    */
   REPAIR_WITHOUT_A_SERVING_PEER("B3"),
+  /** A member that could still serve stops for a repair before a view has removed it (S10). */
+  STOP_FOR_A_REPAIR_AS_A_MEMBER("S10"),
   /** A restarted node reports its journal position without fsyncing the journal first (P9). */
   FORGET_TO_FORCE_WHAT_WAS_FOUND("P9"),
   /** A node takes a snapshot of records that are not fsynced, and prunes the journal (P8a). */

@@ -54,7 +54,8 @@ public record StorageParameters(
             null,
             historyBytes,
             random.scaled(1, 200),
-            0);
+            0,
+            true);
     long ownBytes = sometimes(isRetentionShort, 2_000, 100_000, NO_LIMIT, random);
     boolean isHistory = random.happens(0.3);
     OutputLimits outputs =

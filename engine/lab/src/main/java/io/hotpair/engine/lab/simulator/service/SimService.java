@@ -396,6 +396,11 @@ public final class SimService implements ReplicatedService {
     return operation.getLong(offset + 16, ByteOrder.LITTLE_ENDIAN) >= LONG_ANSWER;
   }
 
+  /** Returns whether an operation is the kind that throws. */
+  public static boolean isPoison(DirectBuffer operation) {
+    return operation.getLong(16, ByteOrder.LITTLE_ENDIAN) == POISON;
+  }
+
   /** Schedules, reschedules or cancels the timer of a register. */
   private void onTimerRequest(int index, long request, long value, long nowNs) {
     if (request == 1) {
