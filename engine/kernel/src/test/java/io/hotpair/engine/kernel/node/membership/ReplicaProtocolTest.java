@@ -146,6 +146,16 @@ class ReplicaProtocolTest {
   }
 
   @Test
+  void shouldCommitItsJournalIfAnotherViewOvertakesTheColdStart() {
+    rig.with(1, 5).start(ProtocolSettings.DEFAULT, Durability.FORCED);
+    protocol().installView(view(3, 2, SELF, SELF, INCARNATION));
+    assertEquals(0, protocol().committed(), "the view is not on disk yet");
+    protocol().installView(view(4, 3, SELF, SELF, INCARNATION));
+    protocol().onViewSettled();
+    assertEquals(5, protocol().committed());
+  }
+
+  @Test
   void shouldRefuseRecordsOfAnotherEpochThanTheViews() {
     hot(3);
     assertFalse(protocol().judge(2, 4, 1), "its view has not come yet");

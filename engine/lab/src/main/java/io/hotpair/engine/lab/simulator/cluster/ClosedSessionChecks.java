@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -34,13 +35,21 @@ final class ClosedSessionChecks {
 
   /** Handles a record when it is first committed. It may replace a lost history. */
   void onCommitted(byte[] bytes) {
-    RecordFlyweight record = new RecordFlyweight().wrap(new UnsafeBuffer(bytes), 0, bytes.length);
+    RecordFlyweight record = recordOf(bytes);
     closed.tailMap(record.sequence()).clear();
     if (record.kind() == RecordKind.SESSION_CLOSE && SessionIds.isRemote(record.sessionId())) {
       closed.put(record.sequence(), record.sessionId());
-    } else if (record.kind() == RecordKind.OPERATION || record.kind() == RecordKind.SESSION_NAME) {
+    } else if (usesSession(record)) {
       used.add(record.sessionId());
     }
+  }
+
+  private static RecordFlyweight recordOf(byte[] bytes) {
+    return new RecordFlyweight().wrap(new UnsafeBuffer(bytes), 0, bytes.length);
+  }
+
+  private static boolean usesSession(RecordFlyweight record) {
+    return record.kind() == RecordKind.OPERATION || record.kind() == RecordKind.SESSION_NAME;
   }
 
   /**
@@ -48,7 +57,7 @@ final class ClosedSessionChecks {
    * assumes that no duplicate of an opening outlives its entry in the table, which a tiny table
    * would not ensure.
    */
-  boolean isTooLate(Frame frame) {
+  boolean isTooLate(SimNode receiver, Frame frame) {
     if (sim.reached().times(Capacity.CLOSED_SESSIONS) == 0) {
       return false;
     }
@@ -57,16 +66,25 @@ final class ClosedSessionChecks {
       new RelayedDecoder()
           .wrapAndApplyHeader(frame.buffer(), 0, new MessageHeaderDecoder())
           .wrapFrame(relayed);
-      return opensUsedSession(relayed);
+      return opensUsedSession(receiver, relayed);
     }
-    return frame.stream() == StreamType.INGRESS && opensUsedSession(frame.buffer());
+    return frame.stream() == StreamType.INGRESS && opensUsedSession(receiver, frame.buffer());
   }
 
-  private boolean opensUsedSession(DirectBuffer message) {
+  private boolean opensUsedSession(SimNode receiver, DirectBuffer message) {
     MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(message, 0);
     return header.templateId() == SessionOpenDecoder.TEMPLATE_ID
-        && used.contains(
-            new SessionOpenDecoder().wrapAndApplyHeader(message, 0, header).sessionId());
+        && isUsed(
+            receiver, new SessionOpenDecoder().wrapAndApplyHeader(message, 0, header).sessionId());
+  }
+
+  /** A node's table follows its journal, so the records that wait for their commit count too. */
+  private boolean isUsed(SimNode node, long sessionId) {
+    long from = Math.max(node.protocol().committed() + 1, node.disk().first());
+    return used.contains(sessionId)
+        || LongStream.rangeClosed(from, node.disk().last())
+            .mapToObj(sequence -> recordOf(node.disk().bytes(sequence)))
+            .anyMatch(record -> usesSession(record) && record.sessionId() == sessionId);
   }
 
   /** Checks that a node's state has exactly the sessions that were closed last. */

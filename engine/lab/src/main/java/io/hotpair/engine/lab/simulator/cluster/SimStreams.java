@@ -122,7 +122,7 @@ public final class SimStreams implements NodeStreams {
 
   private boolean receive(Frame sent) {
     if ((sent.stream() == StreamType.INGRESS && !isReceivingClients)
-        || sim.closedSessions().isTooLate(sent)) {
+        || sim.closedSessions().isTooLate(node, sent)) {
       return true;
     }
     Frame frame = sim.injector().arriving(node, sent);
