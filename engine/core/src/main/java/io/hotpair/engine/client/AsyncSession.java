@@ -197,7 +197,7 @@ final class AsyncSession {
     return 1;
   }
 
-  /** Tells the request ids until when earlier processes may have applied one that they lack. */
+  /** Records the latest time at which an earlier process may have applied a forgotten id. */
   private void inheritForgottenIds(SessionInfo info) {
     long forgotten = history.lastForgotten();
     if (forgotten > 0) {

@@ -52,7 +52,7 @@ public abstract class ForwardingService implements ReplicatedService {
     return delegate.onFailedOperation(operation, failure, answer);
   }
 
-  /** Is final, because Hotpair calls only the longer form. Override that one. */
+  /** Hotpair calls only the overload with a session id, so override that overload. */
   @Override
   public final int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
     return delegate.onQuery(query, offset, length, answer);
@@ -74,7 +74,7 @@ public abstract class ForwardingService implements ReplicatedService {
     delegate.onSessionOpen(sessionId, timestampNs);
   }
 
-  /** Is final, because Hotpair calls only the longer form. Override that one. */
+  /** Hotpair calls only the overload with a reason, so override that overload. */
   @Override
   public final void onSessionClose(long sessionId, long timestampNs) {
     delegate.onSessionClose(sessionId, timestampNs);

@@ -204,7 +204,7 @@ final class Visitors implements SessionListener {
 
   @Override
   public void onSkipped(long clientSequence, long sequence, int nodeId) {
-    throw violation("is told of a skip that no operator has made");
+    throw violation("receives SKIPPED without an operator skip");
   }
 
   @Override

@@ -303,7 +303,7 @@ final class Workload implements SessionListener {
   @Override
   public void onSkipped(long clientSequence, long sequence, int nodeId) {
     if (!SimService.isPoison(complete(clientSequence, sequence).bytes())) {
-      throw violation("answers", "is told of a skip that no operator has made");
+      throw violation("answers", "receives SKIPPED without an operator skip");
     }
   }
 
