@@ -27,7 +27,7 @@ is_maven_here() {
 # Runs Maven without the user's garbage collector, because the build selects its own.
 maven() (
   for name in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do
-    [ -z "${!name:-}" ] || export "$name=${!name//"$collector"/}"
+    [ -z "${!name:-}" ] || export "$name=${!name//"$own_collector"/}"
   done
   cd "$home" && mvn "$@"
 )

@@ -16,8 +16,6 @@ data:
     hotpair.dir = /data/hotpair
     # This is safe only because the volumes are ReadWriteOncePod.
     hotpair.volume.single = true
-    # If all three volumes are missing, this creates an EMPTY cluster.
-    hotpair.register.bootstrap = true
     hotpair.status.listen = 0.0.0.0:8421
     # For cores that other pods use too. See docs/operate/tuning.md for dedicated cores.
     hotpair.idle = wait

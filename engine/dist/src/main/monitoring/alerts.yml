@@ -75,6 +75,26 @@ groups:
           summary: "{{ or $labels.exported_cluster $labels.cluster \"Hotpair\" }}: no console responds, so the cluster may be down"
           action: Check the hosts and the network, then start the consoles.
           page: docs/paged/no-console.md
+      # These two rules cover every notice, except the codes that have a rule of their own.
+      - alert: HotpairCriticalNotice
+        expr: >-
+          hotpair_notice{severity="critical",
+            code!~"CLUSTER_TIME_AHEAD|DISK_LOW|DISK_STALLED|FILES_MISSING|LINK_STOPPED|NODE_STALLED|STANDBY_MISSING|WATCHDOG_UNREACHABLE"}
+        for: 30s
+        labels: {severity: page}
+        annotations:
+          summary: "{{ or $labels.exported_cluster $labels.cluster }} {{ $labels.process }}: {{ $labels.code }} is critical; data or service is at risk"
+          action: Run 'hotpair status' on that host, and follow that code in docs/notices.md.
+          page: docs/paged/critical-notice.md
+      - alert: HotpairNotice
+        expr: >-
+          hotpair_notice{severity="warning",
+            code!~"CLOCK_SKEW|FILES_DELETED|INACTIVE_NODE_MISSING|INODES_LOW|PREALLOCATION_FAILED|RETENTION_FAILED|SHARED_MEMORY_DELETED|SNAPSHOT_FAILED|TASK_STALLED"}
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ or $labels.exported_cluster $labels.cluster }} {{ $labels.process }}: {{ $labels.code }} needs attention"
+          action: Run 'hotpair status' on that host, and follow that code in docs/notices.md.
       - alert: HotpairWatchdogMissing
         expr: >-
           count by (cluster, exported_cluster) (hotpair_process_silent_seconds{process="watchdog"} <= 5)

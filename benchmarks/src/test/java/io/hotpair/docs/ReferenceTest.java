@@ -83,7 +83,8 @@ class ReferenceTest {
         Arrays.stream(NoticeCode.values()).sorted(Comparator.comparing(NoticeCode::name)).toList();
     for (NoticeCode code : codes) {
       page.append("\n## ").append(code).append("\n\n").append(code.meaning());
-      page.append("\n\n- **Impact:** ").append(code.impact());
+      page.append("\n\n- **Severity:** ").append(code.severity().name().toLowerCase(Locale.ROOT));
+      page.append("\n- **Impact:** ").append(code.impact());
       page.append("\n- **Action:** ").append(code.action()).append('\n');
     }
     check("notices.md", page);

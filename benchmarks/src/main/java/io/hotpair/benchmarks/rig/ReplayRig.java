@@ -7,6 +7,7 @@ import io.hotpair.benchmarks.system.OtherBuild;
 import io.hotpair.benchmarks.system.RunningSystem;
 import io.hotpair.benchmarks.system.Scratch;
 import io.hotpair.benchmarks.system.Workload;
+import io.hotpair.engine.lab.harness.Collector;
 import io.hotpair.engine.lab.harness.JavaCommand;
 import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
@@ -67,14 +68,10 @@ public record ReplayRig(LoadOptions options, long rate) implements Rig {
     }
   }
 
-  /**
-   * The launcher gives a small young generation and compiler options only to nodes and watchdogs.
-   */
+  /** The launcher gives a concurrent collector and compiler options only to servers. */
   private static List<String> withoutNodeOptions(List<String> command) {
-    return command.stream()
-        .filter(word ->
-            !(JavaCommand.OF_NODES.contains(word)
-                && (word.startsWith("-Xmn") || word.contains("="))))
+    return Collector.applyTo(Collector.replace(command, Collector.SERIAL)).stream()
+        .filter(word -> !(JavaCommand.OF_NODES.contains(word) && word.contains("=")))
         .toList();
   }
 

@@ -15,9 +15,9 @@ public final class ChildJava {
   /** Every child has the optimizing compiler, even if the client measures failovers without it. */
   private static final List<String> OPTIONS = List.of("-XX:TieredStopAtLevel=4");
 
-  private static final List<String> ONLY_OF_NODES = List.of("-Xmn", "-XX:PerMethodTrapLimit=");
+  private static final String ONLY_OF_NODES = "-XX:PerMethodTrapLimit=";
 
-  private static final List<String> OF_GATEWAY = List.of("-XX:AutoBoxCacheMax=8192", "-Xmn16m");
+  private static final List<String> OF_GATEWAY = List.of("-XX:AutoBoxCacheMax=8192");
 
   private ChildJava() {}
 
@@ -49,7 +49,7 @@ public final class ChildJava {
   /** Gives a command the options with which the {@code hotpair} script starts a gateway. */
   static List<String> asGateway(List<String> command) {
     List<String> changed = new ArrayList<>(command);
-    changed.removeIf(option -> ONLY_OF_NODES.stream().anyMatch(option::startsWith));
+    changed.removeIf(option -> option.startsWith(ONLY_OF_NODES));
     return withOptions(changed, OF_GATEWAY);
   }
 

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,7 +57,7 @@ class HotpairScriptTest {
       #!/bin/sh
       for option; do
         case "$option" in
-          -Xm[sxn]* | -XX:TieredStopAtLevel=* | -XX:+UseSerialGC | -XX:Freq*) echo "$option" ;;
+          -Xm[sxn]* | -XX:TieredStopAtLevel=* | -XX:+Use*GC | -XX:Freq*) echo "$option" ;;
           -version) exec "$REAL_JAVA" "$@" ;;
           *'/*') echo "build" $(cat "${option%/*}"/hotpair-engine-1.jar) in "${option%/*}" ;;
         esac
@@ -244,18 +245,16 @@ class HotpairScriptTest {
 
   @ParameterizedTest
   @CsvSource({
-    "node, HOTPAIR_JAVA_OPTIONS, '', -Xms48m -Xmx31744m -Xmn4m",
-    "node, JAVA_TOOL_OPTIONS, -Xmx10g, -Xms48m -Xmn4m",
-    "node, JDK_JAVA_OPTIONS, -XX:MaxHeapSize=10g, -Xms48m -Xmn4m",
-    "node, JDK_JAVA_OPTIONS, @FILES/heap, -Xms48m -Xmn4m",
-    "node, JDK_JAVA_OPTIONS, @FILES/unterminated -Xmx3g, -Xms48m -Xmn4m",
-    "node, JAVA_TOOL_OPTIONS, -XX:MaxRAMPercentage=75, -Xms48m -Xmn4m",
+    "node, HOTPAIR_JAVA_OPTIONS, '', -Xms48m -Xmx31744m",
+    "node, JAVA_TOOL_OPTIONS, -Xmx10g, -Xms48m",
+    "node, JDK_JAVA_OPTIONS, -XX:MaxHeapSize=10g, -Xms48m",
+    "node, JDK_JAVA_OPTIONS, @FILES/heap, -Xms48m",
+    "node, JDK_JAVA_OPTIONS, @FILES/unterminated -Xmx3g, -Xms48m",
+    "node, JAVA_TOOL_OPTIONS, -XX:MaxRAMPercentage=75, -Xms48m",
     "node, JAVA_TOOL_OPTIONS, -Xms1g -Xmn64m, -Xmx31744m",
-    "node, JAVA_TOOL_OPTIONS, -Xms40G, -Xmn4m",
-    "node, JAVA_TOOL_OPTIONS, -Dnot=-Xmx1g, -Xms48m -Xmx31744m -Xmn4m",
-    "gateway, JAVA_TOOL_OPTIONS, -Xms1g -Xmx2g, -Xmn16m",
-    "gateway, JAVA_TOOL_OPTIONS, -Xms1g -Xmx2g -Xmn64m, ''",
-    "gateway, JAVA_TOOL_OPTIONS, -Xms48m -Xmx2g, ''",
+    "node, JAVA_TOOL_OPTIONS, -Xms40G, ''",
+    "node, JAVA_TOOL_OPTIONS, -Dnot=-Xmx1g, -Xms48m -Xmx31744m",
+    "gateway, JAVA_TOOL_OPTIONS, -Xms1g -Xmx2g, ''",
     "skip, HOTPAIR_JAVA_OPTIONS, '', -Xms32m -Xmx31744m",
     "status, HOTPAIR_JAVA_OPTIONS, -Xms268435457, -Xms268435457",
     "simulate, JAVA_TOOL_OPTIONS, -Xmx131072k, ''",
@@ -276,25 +275,40 @@ class HotpairScriptTest {
 
   @ParameterizedTest
   @CsvSource({
-    "HOTPAIR_JAVA_OPTIONS, -XX:+UseZGC, false",
-    "HOTPAIR_JAVA_OPTIONS, -XX:+UseGCOverheadLimit, true",
-    "HOTPAIR_JAVA_OPTIONS, @FILES/selecting, false",
-    "HOTPAIR_JAVA_OPTIONS, -XX:VMOptionsFile=FILES/selecting, false",
-    "HOTPAIR_JAVA_OPTIONS, @FILES/commenting, true",
-    "JAVA_TOOL_OPTIONS, -Da=b -XX:+UseG1GC, false",
-    "HOTPAIR_JAVA_OPTIONS, -XX:+UseG1GC -XX:-UseG1GC, true",
-    "JDK_JAVA_OPTIONS, -XX:+UseShenandoahGC, false"
+    "HOTPAIR_JAVA_OPTIONS, -XX:+UseZGC, Z",
+    "HOTPAIR_JAVA_OPTIONS, -XX:+UseSerialGC, Serial",
+    "HOTPAIR_JAVA_OPTIONS, -XX:+UseGCOverheadLimit, Shenandoah",
+    "HOTPAIR_JAVA_OPTIONS, @FILES/selecting, ''",
+    "HOTPAIR_JAVA_OPTIONS, -XX:VMOptionsFile=FILES/selecting, ''",
+    "HOTPAIR_JAVA_OPTIONS, @FILES/commenting, Shenandoah",
+    "JAVA_TOOL_OPTIONS, -Da=b -XX:+UseG1GC, ''",
+    "HOTPAIR_JAVA_OPTIONS, -XX:+UseG1GC -XX:-UseG1GC, Shenandoah G1",
+    "JDK_JAVA_OPTIONS, -XX:+UseSerialGC, ''"
   })
-  void shouldSelectTheSerialCollectorUnlessTheUserSelectsAnother(
-      String name, String options, boolean isSerial) throws IOException, InterruptedException {
+  void shouldGiveANodeShenandoahUnlessTheUserSelectsAnotherCollector(
+      String name, String options, String passed) throws IOException, InterruptedException {
+    write("jdk/lib/server/libjvm.so", "ShenandoahGCMode");
     Files.writeString(directory.resolve("selecting"), "-XX:+UseParallelGC\n");
     Files.writeString(directory.resolve("commenting"), "# -XX:+UseParallelGC\n");
     variable = name;
     javaOptions = options.replace("FILES", directory.toString());
-    String output = run("node");
-    assertEquals(isSerial, output.contains("-XX:+UseSerialGC"), output);
-    assertEquals(isSerial, output.contains("-Xmn"), output);
+    assertEquals(passed, collectorsOf("node"));
     assertFalse(Files.readString(home.resolve("options-of-maven")).contains("GC"));
+  }
+
+  @Test
+  void shouldGiveOnlyServersZgcIfTheJdkLacksShenandoah() throws IOException, InterruptedException {
+    assertEquals("Z", collectorsOf("node"));
+    assertEquals("Z", collectorsOf("gateway"));
+    assertEquals("Serial", collectorsOf("journal"));
+  }
+
+  private String collectorsOf(String command) throws IOException, InterruptedException {
+    return run(command)
+        .lines()
+        .filter(line -> line.matches("-XX:\\+Use\\w+GC"))
+        .map(line -> line.replaceAll("-XX:\\+Use|GC", ""))
+        .collect(Collectors.joining(" "));
   }
 
   @Test

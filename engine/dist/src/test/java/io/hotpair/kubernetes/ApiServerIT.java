@@ -78,6 +78,8 @@ class ApiServerIT {
     assertContains(refused("kubectl run careless --image=any"), "violates PodSecurity");
     run(String.join("\n", archive.commands("kubectl create secret ")));
     apply();
+    run(archive.commands("docs/kubernetes/pods create").get(0));
+    assertEquals(List.of(""), fields("app=hotpair-watchdog", ".spec.containers[0].env"));
     startTrader();
     assertEquals(1, trader.counts().get(0));
   }

@@ -61,7 +61,10 @@ class ManifestsIT {
 
   @Test
   void shouldLoseNothingAndNeedNobody() throws IOException {
+    Map<String, String> ofWatchdog = workloads.get(WATCHDOG).get(0).addedVariables();
+    ofWatchdog.put("HOTPAIR_REGISTER_BOOTSTRAP", "true"); // as "pods create" does
     start(all());
+    ofWatchdog.clear();
     awaitReady(all());
     trader = new Trader(platform);
     opened.push(trader);
@@ -74,6 +77,21 @@ class ManifestsIT {
     loseVolume(workloads.get(NODES).get(1));
     rescheduleAll();
     assertFalse(hasWatchdogCreatedACluster(), "on its second volume");
+    loseAllVolumes();
+  }
+
+  private void loseAllVolumes() throws IOException {
+    stop(all());
+    List<Pod> members =
+        all().stream().filter(pod -> !workloads.get(GATEWAY).contains(pod)).toList();
+    for (Pod pod : members) {
+      TestFiles.delete(pod.claim());
+    }
+    start(members);
+    Pod watchdog = workloads.get(WATCHDOG).get(0);
+    WAIT.state(
+        watchdog::output, output -> output.matches("(?s).*(REGISTER_MISSING|NO_STORED_VIEW).*"));
+    assertFalse(hasWatchdogCreatedACluster(), "without any volume");
   }
 
   private boolean hasWatchdogCreatedACluster() {

@@ -34,6 +34,7 @@ final class Pod implements AutoCloseable {
   private final String host;
   private final List<Object> mounts = new ArrayList<>();
   private final List<Path> memories = new ArrayList<>();
+  private final Map<String, String> added = new TreeMap<>();
   private PodNetwork.Port port;
   private Path machine;
   private Process process;
@@ -82,6 +83,11 @@ final class Pod implements AutoCloseable {
     return platform.directory().resolve("data-" + name);
   }
 
+  /** Returns the variables that later starts get beside the manifest's, as with kubectl set env. */
+  Map<String, String> addedVariables() {
+    return added;
+  }
+
   private void fill(Path directory, JsonNode volume) throws IOException {
     Archive archive = platform.archive();
     if (volume.has("configMap")) {
@@ -116,7 +122,7 @@ final class Pod implements AutoCloseable {
   }
 
   private Map<String, String> variables() {
-    Map<String, String> variables = new TreeMap<>();
+    Map<String, String> variables = new TreeMap<>(added);
     for (JsonNode each : container.path("env")) {
       boolean isAddress =
           each.at("/valueFrom/fieldRef/fieldPath").asString().equals("status.podIP");

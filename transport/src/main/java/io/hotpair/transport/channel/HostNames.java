@@ -3,6 +3,8 @@ package io.hotpair.transport.channel;
 import io.aeron.CommonContext;
 import io.aeron.driver.NameResolverAgent;
 import io.aeron.exceptions.AeronEvent;
+import io.hotpair.transport.task.BackgroundTask;
+import io.hotpair.transport.task.TaskFailedEvent;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -28,6 +30,8 @@ public final class HostNames implements NameResolverAgent {
 
   /** With a single thread, a name that times out would delay the other hosts' new addresses. */
   private static final int MAX_THREADS = 4;
+
+  private static final String NAME = "hotpair-host-names";
 
   private static final String CACHE_WARNING =
       "Hotpair cannot bypass this JVM's DNS cache, so a host that returns with a new address may be"
@@ -71,7 +75,7 @@ public final class HostNames implements NameResolverAgent {
   }
 
   private static Thread newThread(Runnable work) {
-    Thread thread = new Thread(work, "hotpair-host-names");
+    Thread thread = new Thread(work, NAME);
     thread.setDaemon(true);
     return thread;
   }
@@ -93,7 +97,7 @@ public final class HostNames implements NameResolverAgent {
     Host host = new Host(name);
     hosts.put(name, host);
     executor.setCorePoolSize(Math.min(hosts.size(), MAX_THREADS));
-    refresh(host);
+    follow(host);
     return host.address;
   }
 
@@ -105,12 +109,13 @@ public final class HostNames implements NameResolverAgent {
     }
   }
 
-  private void refresh(Host host) {
-    try {
-      lookUp(host);
-    } finally {
-      var unused = executor.schedule(() -> refresh(host), lookupIntervalNs, TimeUnit.NANOSECONDS);
-    }
+  private void follow(Host host) {
+    Runnable task =
+        BackgroundTask.retried(() -> lookUp(host), TaskFailedEvent.reportTo(events, NAME));
+    task.run();
+    var unused =
+        executor.scheduleWithFixedDelay(
+            task, lookupIntervalNs, lookupIntervalNs, TimeUnit.NANOSECONDS);
   }
 
   private void lookUp(Host host) {

@@ -6,6 +6,8 @@ import io.aeron.Counter;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.channel.DriverSettings;
 import io.hotpair.transport.memory.ClientCapacity;
+import io.hotpair.transport.task.BackgroundTask;
+import io.hotpair.transport.task.TaskFailedEvent;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
@@ -67,6 +69,8 @@ final class AeronClient implements Agent, AutoCloseable {
   /** Null if this process serves no clients. */
   private final ClientCapacity room;
 
+  private final Runnable sampleRoom;
+
   /** Null if the launcher's caller invokes the client. */
   private final AgentRunner runner;
 
@@ -88,6 +92,9 @@ final class AeronClient implements Agent, AutoCloseable {
       EpochClock clock,
       ClientCapacity room) {
     this.room = room;
+    sampleRoom =
+        BackgroundTask.retried(
+            () -> room.sample(), TaskFailedEvent.reportTo(context.errorHandler, roleName()));
     link = clock instanceof ExternalDriverLink external ? external : null;
     aeron = connect(context, directory.toString(), driverInvoker, clock);
     idleNs = driverInvoker == null ? POLLING_NS : WOKEN_NS;
@@ -269,11 +276,7 @@ final class AeronClient implements Agent, AutoCloseable {
   public int doWork() {
     int work = invoke();
     if (room != null && !isLost()) {
-      try {
-        room.sample();
-      } catch (OutOfMemoryError e) {
-        // A query can fill the heap for a while. The previous sample stays in effect.
-      }
+      sampleRoom.run(); // if this fails, the previous sample stays in effect
     }
     return work;
   }

@@ -11,9 +11,11 @@ import io.hotpair.transport.keys.WireKey;
 import io.hotpair.transport.socket.Gate;
 import io.hotpair.transport.socket.RejectedDatagrams;
 import io.hotpair.transport.socket.Speakers;
+import io.hotpair.transport.task.BackgroundTask;
+import io.hotpair.transport.task.TaskFailedEvent;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.agrona.ErrorHandler;
 
@@ -23,7 +25,8 @@ import org.agrona.ErrorHandler;
  * reloads them, because a disk can hang.
  */
 final class DriverKeys implements AutoCloseable {
-  private static final long READ_INTERVAL_MS = 1000;
+  private static final long READ_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+  private static final String NAME = "hotpair-keys";
 
   private final Supplier<List<WireKey>> source;
   private final Supplier<List<KnownClient>> clientSource;
@@ -35,7 +38,8 @@ final class DriverKeys implements AutoCloseable {
   private final ErrorHandler events;
   private final UnheardSenders unheard;
   private final RejectedDatagrams rejected;
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final Thread reader = Thread.ofPlatform().name(NAME).daemon().unstarted(this::read);
+  private volatile boolean isClosed;
   private String failure;
 
   private DriverKeys(MediaDriverContext context) {
@@ -55,9 +59,7 @@ final class DriverKeys implements AutoCloseable {
     DriverKeys keys = new DriverKeys(context);
     if (keys.ring != null) {
       new DatagramSeal().warmUp(keys.ring.signing());
-      Thread thread = new Thread(keys::read, "hotpair-keys");
-      thread.setDaemon(true);
-      thread.start();
+      keys.reader.start();
     }
     return keys;
   }
@@ -82,23 +84,18 @@ final class DriverKeys implements AutoCloseable {
     return unheard.latest();
   }
 
+  /** No failure ends this loop, because a revoked key would then stay valid. */
   private void read() {
-    while (closed.getCount() > 0) {
-      try {
-        if (!closed.await(READ_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
-          unheard.expire(System.nanoTime());
-          readOnce();
-        }
-      } catch (OutOfMemoryError e) {
-        // The heap may recover, and a revoked key must not stay valid then.
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return;
-      }
+    Runnable task = BackgroundTask.retried(this::readOnce, TaskFailedEvent.reportTo(events, NAME));
+    for (LockSupport.parkNanos(READ_INTERVAL_NS);
+        !isClosed;
+        LockSupport.parkNanos(READ_INTERVAL_NS)) {
+      task.run();
     }
   }
 
   private void readOnce() {
+    unheard.expire(System.nanoTime());
     try {
       List<WireKey> next = source.get();
       if (!next.equals(ring.keys())) {
@@ -133,6 +130,7 @@ final class DriverKeys implements AutoCloseable {
 
   @Override
   public void close() {
-    closed.countDown();
+    isClosed = true;
+    LockSupport.unpark(reader);
   }
 }

@@ -1,11 +1,13 @@
 package io.hotpair.transport.memory;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -13,7 +15,7 @@ import java.util.stream.Stream;
  * to them, and kills the process when they are reached, however large /dev/shm is. Thread-safe.
  */
 public final class MemoryLimit {
-  public static final MemoryLimit NONE = new MemoryLimit(Path.of("/"), List.of());
+  public static final MemoryLimit NONE = new MemoryLimit(Path.of("/"), List.of(), () -> 0);
 
   /** Is left for the kernel's own use, and for the ring and the heap, which fill on demand. */
   static final long MARGIN = 48L << 20;
@@ -29,19 +31,36 @@ public final class MemoryLimit {
   private final Path root;
   private final List<Path> limitFiles;
 
-  private MemoryLimit(Path root, List<Path> limitFiles) {
+  /** The part of the heap that the kernel does not count as anonymous memory. */
+  private final LongSupplier sharedHeapBytes;
+
+  private MemoryLimit(Path root, List<Path> limitFiles, LongSupplier sharedHeapBytes) {
+    this.sharedHeapBytes = sharedHeapBytes;
     this.root = root;
     this.limitFiles = limitFiles;
   }
 
   /** Finds the limits that are set now. Their values may change later. */
   public static MemoryLimit of(Path root) {
+    return of(root, MemoryLimit::zgcHeapBytes);
+  }
+
+  /** ZGC keeps its heap in a file in shared memory, and allocates all that it has committed. */
+  private static long zgcHeapBytes() {
+    boolean isZgc =
+        ManagementFactory.getGarbageCollectorMXBeans().stream()
+            .anyMatch(each -> each.getName().startsWith("ZGC"));
+    return isZgc ? Runtime.getRuntime().totalMemory() : 0;
+  }
+
+  static MemoryLimit of(Path root, LongSupplier sharedHeapBytes) {
     return new MemoryLimit(
         root,
         Cgroups.directories(root).stream()
             .flatMap(group -> LIMITS.stream().map(group::resolve))
             .filter(file -> read(file).isPresent())
-            .toList());
+            .toList(),
+        sharedHeapBytes);
   }
 
   /** Returns whether files in a directory count. The kernel can reclaim the pages of a disk. */
@@ -61,10 +80,13 @@ public final class MemoryLimit {
   /** Returns how much shared memory fits beside the processes' own memory, at least 0. */
   long room() {
     long room = Long.MAX_VALUE;
+    long heap = limitFiles.isEmpty() ? 0 : sharedHeapBytes.getAsLong();
     for (Path file : limitFiles) {
       long own = KIB * field(root.resolve("proc/self/status"), "RssAnon:");
       long ofGroup = field(file.resolveSibling("memory.stat"), "anon ", "total_rss ");
-      room = Math.min(room, read(file).orElse(Long.MAX_VALUE) - Math.max(own, ofGroup) - MARGIN);
+      room =
+          Math.min(
+              room, read(file).orElse(Long.MAX_VALUE) - Math.max(own, ofGroup) - heap - MARGIN);
     }
     return Math.max(0, room);
   }

@@ -5,6 +5,8 @@ import io.aeron.driver.media.ControlTransportPoller;
 import io.aeron.driver.media.DataTransportPoller;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.channel.SocketsReopenedEvent;
+import io.hotpair.transport.task.BackgroundTask;
+import io.hotpair.transport.task.TaskFailedEvent;
 import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InterfaceWatch implements AutoCloseable {
   private static final long INTERVAL_MS = 500;
+  private static final String NAME = "hotpair-interfaces";
 
   /** The sockets of the driver's sender, or those of its receiver. */
   public final class Side {
@@ -77,7 +80,7 @@ public final class InterfaceWatch implements AutoCloseable {
   }
 
   private static Thread newThread(Runnable work) {
-    Thread thread = new Thread(work, "hotpair-interfaces");
+    Thread thread = new Thread(work, NAME);
     thread.setDaemon(true);
     return thread;
   }
@@ -92,9 +95,9 @@ public final class InterfaceWatch implements AutoCloseable {
 
   private void start() {
     if (!isStarted.getAndSet(true)) {
+      Runnable task = BackgroundTask.retried(this::look, TaskFailedEvent.reportTo(events, NAME));
       var unused =
-          executor.scheduleWithFixedDelay(
-              this::look, INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
+          executor.scheduleWithFixedDelay(task, INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
   }
 

@@ -27,6 +27,11 @@ import org.jspecify.annotations.Nullable;
 final class AeronClientStreams implements ClientStreams {
   private static final long RESOLVE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
   private static final long MIN_FREE_BYTES = 96 << 20;
+  private static final long NOT_ONE_WAY = Long.MIN_VALUE;
+
+  /** A node that cannot serve a client reports the reason sooner than this. */
+  private static final long ONE_WAY_NS = TimeUnit.SECONDS.toNanos(4);
+
   private static final String UDP = "aeron:udp?endpoint=";
 
   private final Aeron aeron;
@@ -40,6 +45,7 @@ final class AeronClientStreams implements ClientStreams {
 
   private Subscription subscription;
   private volatile String responseChannel;
+  private long oneWaySinceNs = NOT_ONE_WAY;
   private final Outbound ingress;
   private final Map<Integer, Outbound> observers = new HashMap<>();
 
@@ -156,7 +162,13 @@ final class AeronClientStreams implements ClientStreams {
   @Override
   public int poll(Reassembly handler, int limit) {
     handler.tidy();
-    if (subscription.hasNoImages() && address != null && address.isLookDue()) {
+    boolean isUnanswered = subscription.hasNoImages();
+    if (!isUnanswered || !ingress.publication.isConnected()) {
+      oneWaySinceNs = NOT_ONE_WAY;
+    } else if (oneWaySinceNs == NOT_ONE_WAY) {
+      oneWaySinceNs = System.nanoTime();
+    }
+    if (isUnanswered && address != null && address.isLookDue()) {
       address
           .successorOf(responseChannel.substring(UDP.length()))
           .ifPresent(host -> moveTo(host, handler));
@@ -205,7 +217,7 @@ final class AeronClientStreams implements ClientStreams {
 
   @Override
   public boolean isOneWay() {
-    return ingress.publication.isConnected() && subscription.hasNoImages();
+    return oneWaySinceNs != NOT_ONE_WAY && System.nanoTime() - oneWaySinceNs >= ONE_WAY_NS;
   }
 
   @Override

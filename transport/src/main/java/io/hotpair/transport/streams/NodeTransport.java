@@ -258,6 +258,11 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
     }
   }
 
+  /** Returns whether this node knows its cluster. Until then, it drops all client messages. */
+  public boolean hasCluster() {
+    return cluster.isKnown();
+  }
+
   /**
    * Passes up to {@code limit} fragments of client messages to the handler.
    *

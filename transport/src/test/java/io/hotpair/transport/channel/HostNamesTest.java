@@ -2,6 +2,7 @@ package io.hotpair.transport.channel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.testing.Await;
 import java.net.InetAddress;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,7 @@ class HostNamesTest {
   private final List<String> told = new CopyOnWriteArrayList<>();
   private final AtomicInteger asked = new AtomicInteger();
   private volatile CountDownLatch nameServer = new CountDownLatch(0);
+  private final AtomicBoolean isHeapFull = new AtomicBoolean();
   private volatile boolean isHanging;
   private final HostNames names =
       new HostNames(this::lookUp, 1_000_000, e -> told.add(e.getMessage()));
@@ -36,6 +39,9 @@ class HostNamesTest {
 
   private InetAddress[] lookUp(String name) throws UnknownHostException {
     asked.incrementAndGet();
+    if (isHeapFull.getAndSet(false)) {
+      throw new OutOfMemoryError();
+    }
     try {
       CountDownLatch server = nameServer;
       isHanging = server.getCount() > 0;
@@ -77,6 +83,19 @@ class HostNamesTest {
     addresses.put(HOST, List.of("127.0.0.3"));
     awaitAgain("127.0.0.3");
     assertEquals(List.of("host node-b.test has the address 127.0.0.3"), told);
+  }
+
+  @Test
+  void shouldKeepLookingAHostUpAfterALackOfMemory() {
+    addresses.put(HOST, List.of("127.0.0.2"));
+    resolve(false);
+    isHeapFull.set(true);
+    WAIT.until("a report", () -> !told.isEmpty());
+    assertTrue(
+        told.get(0).contains("hotpair-host-names threw java.lang.OutOfMemoryError"), told.get(0));
+
+    addresses.put(HOST, List.of("127.0.0.3"));
+    awaitAgain("127.0.0.3");
   }
 
   @Test

@@ -47,6 +47,15 @@ class MemoryLimitTest {
   }
 
   @Test
+  void shouldCountAHeapInSharedMemory() throws IOException {
+    write("proc/self/cgroup", "0::/");
+    write("proc/self/status", "RssAnon:\t  102400 kB");
+    write("sys/fs/cgroup/memory.max", 512 * MIB);
+
+    assertEquals(212 * MIB - MemoryLimit.MARGIN, MemoryLimit.of(root, () -> 200 * MIB).room());
+  }
+
+  @Test
   void shouldBoundTheSharedMemoryUntilTheLimitIsRaised() throws IOException {
     write("proc/self/cgroup", "4:memory:/hidden");
     write("sys/fs/cgroup/memory/memory.limit_in_bytes", 256 * MIB);

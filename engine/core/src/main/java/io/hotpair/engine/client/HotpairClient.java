@@ -302,6 +302,9 @@ public final class HotpairClient implements AutoCloseable {
       }
       session.onTime();
       flush();
+      if (session.isRefused()) {
+        wire.close(); // the nodes need the room of these streams to refuse the next client
+      }
       deliveries.throwFailure();
       return work;
     } finally {

@@ -13,13 +13,23 @@ import org.agrona.concurrent.SystemEpochNanoClock;
  * but never an instance that started later. Thread-safe.
  */
 public final class OwnerClaim {
-  private final AtomicLong startedNs = new AtomicLong(new SystemEpochNanoClock().nanoTime());
+  private final AtomicLong startedNs;
 
-  private OwnerClaim() {}
+  private OwnerClaim(long startedNs) {
+    this.startedNs = new AtomicLong(startedNs);
+  }
 
   /** Makes a claim that takes precedence over all earlier claims. */
   public static OwnerClaim now() {
-    return new OwnerClaim();
+    return new OwnerClaim(new SystemEpochNanoClock().nanoTime());
+  }
+
+  /**
+   * Makes a claim for a tool that must not disturb an application. It yields to every claim from
+   * {@link #now}, earlier or later, and takes precedence only over earlier claims of its own kind.
+   */
+  public static OwnerClaim unlessInUse() {
+    return new OwnerClaim(System.currentTimeMillis()); // as nanoseconds, this is in 1970
   }
 
   /**

@@ -5,6 +5,7 @@ import io.hotpair.engine.internal.threads.Activity;
 import io.hotpair.engine.internal.threads.CallbackThreads;
 import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.disk.Shortage;
+import io.hotpair.transport.task.BackgroundTask;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import org.agrona.ErrorHandler;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
 /**
@@ -55,8 +57,19 @@ public final class EventLog implements AutoCloseable {
   private final AtomicBoolean haveNoticesChanged = new AtomicBoolean();
 
   private final Notices notices = new Notices(() -> haveNoticesChanged.set(true));
+
+  // A failed cycle has lost at least one event, and the log's next line says so.
+  private final ErrorHandler onFailedCycle = _ -> dropped.incrementAndGet();
+  private final Runnable draining = BackgroundTask.retried(this::drain, onFailedCycle);
+  private final Runnable publishing =
+      BackgroundTask.retried(() -> notices.tell(System.nanoTime()), onFailedCycle);
+
   private final Thread writer;
   private final Thread noticeThread;
+
+  /** The events of the writer's current cycle. */
+  private int drainedEvents;
+
   private volatile boolean isClosing;
 
   /** Set after the last notice was published, because notices are events, too. */
@@ -141,12 +154,7 @@ public final class EventLog implements AutoCloseable {
     boolean isLast;
     do {
       isLast = isClosing;
-      try {
-        notices.tell(System.nanoTime());
-      } catch (OutOfMemoryError | BootstrapMethodError | InternalError e) {
-        // The heap may recover, and the process would then run without notices. The JDK can wrap
-        // the error while it links a lambda.
-      }
+      publishing.run();
       Thread.interrupted(); // a flag that a listener left set would make this loop spin
       if (!isLast) {
         noticeActivity.sleep(POLL_INTERVAL_NS);
@@ -158,26 +166,21 @@ public final class EventLog implements AutoCloseable {
     boolean isLast;
     do {
       isLast = isComplete;
-      int count = 0;
-      try {
-        count = drain();
-      } catch (OutOfMemoryError | BootstrapMethodError | InternalError e) {
-        dropped.incrementAndGet(); // at least one; the heap may recover
-        isLast &= queue.isEmpty();
-      }
+      drainedEvents = 0;
+      draining.run();
+      isLast &= queue.isEmpty();
       if (haveNoticesChanged.getAndSet(false)) {
         noticeActivity.onWork();
       }
-      if (count == 0 && !isLast) {
+      if (drainedEvents == 0 && !isLast) {
         LockSupport.parkNanos(this, POLL_INTERVAL_NS);
       }
     } while (!isLast);
   }
 
-  private int drain() {
+  private void drain() {
     text.setLength(0);
-    int count = 0;
-    for (Event event; count < CAPACITY && (event = queue.poll()) != null; count++) {
+    for (Event event; drainedEvents < CAPACITY && (event = queue.poll()) != null; drainedEvents++) {
       append(event);
     }
     long lost = dropped.getAndSet(0);
@@ -189,7 +192,6 @@ public final class EventLog implements AutoCloseable {
     if (text.length() > 0) {
       write();
     }
-    return count;
   }
 
   private void append(Event event) {

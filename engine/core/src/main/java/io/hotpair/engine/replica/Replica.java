@@ -89,9 +89,9 @@ public final class Replica implements AutoCloseable {
       wiring.stalls().watch(Job.NOTICE_LISTENER, context.noticePulse);
       if (roles != null) {
         wiring.stalls().watch(Job.ROLE_LISTENER, roles.pulse);
-        threads.startInBackground(roles, ReplicaThreads.BACKGROUND_IDLE_NS);
+        threads.startEssential(roles, ReplicaThreads.BACKGROUND_IDLE_NS);
       }
-      threads.startInBackground(warmUp, ReplicaThreads.UPKEEP_IDLE_NS);
+      threads.startEssential(warmUp, ReplicaThreads.UPKEEP_IDLE_NS);
       wiring.showToTools();
     } catch (OutOfMemoryError e) {
       CloseHelper.quietClose(this);

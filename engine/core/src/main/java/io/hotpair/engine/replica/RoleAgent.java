@@ -3,9 +3,12 @@ package io.hotpair.engine.replica;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.duty.FailureLatch;
 import io.hotpair.engine.internal.host.IsolatedFaults;
+import io.hotpair.engine.internal.host.OutOfMemory;
 import io.hotpair.engine.internal.threads.Pulse;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.protocol.View;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -79,37 +82,50 @@ final class RoleAgent implements Agent {
   @Override
   public void onClose() {
     reportChanges();
-    reportRole(new Change(NodeRole.RECOVERING, View.NONE));
+    Change last = new Change(NodeRole.RECOVERING, View.NONE);
+    report(last, roleCalls(last));
   }
 
   private void reportChanges() {
-    for (Change change = changes.poll(); change != null; change = changes.poll()) {
-      reportRole(change);
-      reportView(change);
+    for (Change change = changes.peek(); change != null; change = changes.peek()) {
+      List<Runnable> calls = roleCalls(change);
+      calls.add(viewCall(change));
+      changes.remove();
+      report(change, calls);
     }
     long divergedAt = failure.divergedAt();
     if (divergedAt > 0 && !isDivergenceReported) {
-      isDivergenceReported = true;
       callListener(() -> listener.onDiverged(divergedAt));
+      isDivergenceReported = true;
     }
   }
 
-  private void reportRole(Change change) {
-    if (change.role() == reported) {
-      return;
-    }
+  /** Allocates all calls before any is made, so that a full heap only delays them (S11). */
+  private List<Runnable> roleCalls(Change change) {
+    List<Runnable> calls = new ArrayList<>();
     boolean wasMember = reported == NodeRole.HOT || reported == NodeRole.PRIMARY;
-    reported = change.role();
-    reportedApplied = -1;
-    nextProgressNs = clock.nanoTime();
-    if (wasMember && reported == NodeRole.CATCHING_UP) {
-      callListener(() -> listener.onDropped(change.view()));
+    if (wasMember && change.role() == NodeRole.CATCHING_UP) {
+      calls.add(() -> listener.onDropped(change.view()));
     }
-    callListener(() -> listener.onRoleChange(change.role().told(), change.view()));
+    if (change.role() != reported) {
+      calls.add(() -> listener.onRoleChange(change.role().told(), change.view()));
+    }
+    return calls;
   }
 
-  private void reportView(Change change) {
-    callListener(() -> listener.onViewChange(change.role().told(), change.view()));
+  private void report(Change change, List<Runnable> calls) {
+    if (change.role() != reported) {
+      reported = change.role();
+      reportedApplied = -1;
+      nextProgressNs = clock.nanoTime();
+    }
+    for (int i = 0; i < calls.size(); i++) {
+      callListener(calls.get(i));
+    }
+  }
+
+  private Runnable viewCall(Change change) {
+    return () -> listener.onViewChange(change.role().told(), change.view());
   }
 
   private void reportProgress() {
@@ -131,12 +147,20 @@ final class RoleAgent implements Agent {
     try {
       pulse.during(call);
     } catch (Throwable e) {
-      log.event("roleListenerFailed", "error", e.toString());
-      new IsolatedFaults(log)
-          .onCallbackFailed(
-              "RoleListener", "The node keeps serving, and the call is not repeated.", e);
+      onListenerFailed(e);
     }
     Thread.interrupted(); // a flag that the listener left set would end this thread
+  }
+
+  private void onListenerFailed(Throwable error) {
+    try {
+      log.event("roleListenerFailed", "error", error.toString());
+      new IsolatedFaults(log)
+          .onCallbackFailed(
+              "RoleListener", "The node keeps serving, and the call is not repeated.", error);
+    } catch (Error e) {
+      OutOfMemory.rethrowOtherError(e); // the listener must still get the change's other calls
+    }
   }
 
   @Override

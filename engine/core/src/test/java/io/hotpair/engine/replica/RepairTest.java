@@ -238,7 +238,7 @@ class RepairTest {
             ProcessState.of(register.getParent())
                 .get(0)
                 .troubles()
-                .contains("files in its directory are gone"));
+                .contains("the notice FILES_MISSING is critical"));
   }
 
   @Test

@@ -49,7 +49,7 @@ public final class Reloader<T extends Reloader.Config> implements AutoCloseable 
   private final ExecutorService thread = BackgroundThreads.create("gateway-settings");
   private final Semaphore requests = new Semaphore(0);
   private Object lastRead;
-  private Object lastParsed;
+  private @Nullable Object lastParsed;
   private @Nullable String certificateNotice;
   private long certificateNoticeNs;
   private volatile T latest;
@@ -139,7 +139,13 @@ public final class Reloader<T extends Reloader.Config> implements AutoCloseable 
   private void run() {
     try {
       while (!thread.isShutdown()) {
-        check(requests.tryAcquire(INTERVAL_MS, TimeUnit.MILLISECONDS));
+        try {
+          check(requests.tryAcquire(INTERVAL_MS, TimeUnit.MILLISECONDS));
+        } catch (RuntimeException | Error e) {
+          // Without this thread, a removed user could trade for good (S11).
+          notice = CODE + "The files could not be checked. The gateway keeps trying.";
+          lastParsed = null;
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -183,6 +189,9 @@ public final class Reloader<T extends Reloader.Config> implements AutoCloseable 
       latest = next;
       report(next.warning(), isRequested);
       log.accept("the settings are reloaded");
+    } catch (OutOfMemoryError e) {
+      lastParsed = null; // the files may be valid, so the next check parses them again
+      report("The files could not be loaded, and the gateway keeps trying: " + e, false);
     } catch (IOException | RuntimeException | Error e) {
       // Each refused edit is logged, even for an old fault: the edit may have removed a user.
       report(

@@ -24,6 +24,7 @@ class ReloaderTest {
   private final List<String> log = new ArrayList<>();
   private Path file;
   private long nowNs;
+  private boolean isHeapFull;
   private Reloader<Access> reloader;
 
   @BeforeEach
@@ -35,7 +36,13 @@ class ReloaderTest {
   private Reloader.Reading<Access> read() {
     FileContent content = FileContent.of(file);
     return new Reloader.Reading<>(
-        content, () -> new Access(new Passwords(content, false, "setting", "command"), null));
+        content,
+        () -> {
+          if (isHeapFull) {
+            throw new OutOfMemoryError();
+          }
+          return new Access(new Passwords(content, false, "setting", "command"), null);
+        });
   }
 
   private void check(String text, int times) throws IOException {
@@ -62,6 +69,18 @@ class ReloaderTest {
     Files.writeString(file, "");
     reloader.check(true);
     assertFalse(reloader.poll().passwords().verify("r", "bob", PASSWORD));
+  }
+
+  @Test
+  void shouldLoadAnEditAgainAfterALackOfMemory() throws IOException {
+    isHeapFull = true;
+    check(BOB, 2);
+    assertContains(reloader.notice(), "keeps trying");
+
+    isHeapFull = false;
+    check(BOB, 1);
+    assertFalse(reloader.poll().passwords().verify("r", "alice", PASSWORD));
+    assertNull(reloader.notice());
   }
 
   @Test

@@ -61,9 +61,13 @@ public interface InProcessAnswers extends NamedSessionListener {
 
   /**
    * Called instead of {@link #onAnswer} when an operator has skipped the operation, because it made
-   * the service throw. It was not applied. The default implementation calls {@link #onDropped}.
+   * the service throw. It was not applied. Do not submit it again, because it would stop the
+   * cluster again. The default implementation throws, which raises a notice.
    */
   default void onSkipped(long clientSequence) {
-    onDropped(clientSequence);
+    throw new IllegalStateException(
+        "An operator has skipped operation "
+            + clientSequence
+            + ". Override onSkipped to handle that");
   }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record SkippedEvent(Kind kind, long id, long timestampNs, @Nullable Operation operation) {
   /** The callbacks that can be skipped. */
   public enum Kind {
-    /** {@link ReplicatedService#onOperation}. The client gets an empty answer. */
+    /** {@link ReplicatedService#onOperation}. The client learns that it was skipped. */
     OPERATION,
     /** {@link ReplicatedService#onTimer}. The timer is no longer pending. */
     TIMER,

@@ -41,6 +41,7 @@ import io.hotpair.engine.operator.doctor.DoctorCommand;
 import io.hotpair.engine.operator.inspect.JournalCommand;
 import io.hotpair.engine.process.server.CompilerPriority;
 import io.hotpair.engine.process.server.OutOfMemoryExit;
+import io.hotpair.engine.process.server.SoftHeapLimit;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -130,6 +131,7 @@ public final class Hotpair {
     }
     if (arguments.length > 0 && SERVING.contains(arguments[0])) {
       QueuedOutput.replaceStandardStreams();
+      SoftHeapLimit.follow();
     } else {
       // Notices bypass the command's writers. An ASCII locale would garble their paths.
       System.setErr(new PrintStream(System.err, true, StandardCharsets.UTF_8));

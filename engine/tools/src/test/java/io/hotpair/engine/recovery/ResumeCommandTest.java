@@ -127,7 +127,7 @@ final class ResumeCommandTest {
       Operator operator = new Operator(sites.target.cluster());
       CommandRun status = operator.attempt(primary.settings(), "status", "--check");
       assertEquals(3, status.exitCode(), status::toString);
-      assertContains(status.out(), "DEGRADED: a link into this component has stopped");
+      assertContains(status.out(), "DEGRADED: the notice LINK_STOPPED is critical");
       command.run();
       sites.link.check();
       assertFalse(sites.link.isStopped());

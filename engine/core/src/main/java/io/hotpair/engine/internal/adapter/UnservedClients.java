@@ -21,13 +21,22 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class UnservedClients implements AutoCloseable {
   /**
-   * The maximum number of clients that are being told at the same time why they get no service.
-   * Further clients are not told until one of these clients stops asking.
+   * How many clients are told at the same time why this node never serves them. Each takes a stream
+   * that a served client could use.
    */
-  private static final int MAX_CLIENTS = 16;
+  private static final int MAX_REJECTED = 16;
+
+  /** An outage concerns every session and subscriber, whose streams are reserved anyway. */
+  private static final int MAX_WAITING = 2 * 1024;
+
+  private static final String MEMBER_SILENT =
+      NoticeCode.NO_PRIMARY.message(
+          "A node has fallen silent, and no watchdog has removed it from the view. Clients wait."
+              + " Run 'hotpair status' on the cluster's hosts, and start the watchdog or that node.");
 
   private static final long NOTIFY_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
   private static final long GONE_NS = TimeUnit.SECONDS.toNanos(3);
+  private static final long SWEEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /**
    * How long a node must be without a role and without progress before it tells clients that it is
@@ -50,6 +59,7 @@ final class UnservedClients implements AutoCloseable {
   private boolean isWaiting;
   private long applied = -1;
   private long movedNs;
+  private long sweptNs;
 
   private static final class Requester {
     private long heardNs;
@@ -95,7 +105,7 @@ final class UnservedClients implements AutoCloseable {
         logOnce(wantedName);
       }
     } else if (isWaiting) {
-      onRequest(id, streamId, channel, whyWaiting(), nowNs);
+      onOutage(id, streamId, channel, whyWaiting(), nowNs);
     }
     return wantsOtherCluster || isWaiting;
   }
@@ -132,12 +142,36 @@ final class UnservedClients implements AutoCloseable {
    * requester once it has kept asking for a second.
    */
   void onRequest(long id, int responseStreamId, String responseChannel, String why, long nowNs) {
-    respond(id, responseStreamId, responseChannel, AnswerChannel.Status.TAKES_NOTHING, why, nowNs);
+    if (admit(id, MAX_REJECTED, nowNs)) {
+      respond(
+          id, responseStreamId, responseChannel, AnswerChannel.Status.TAKES_NOTHING, why, nowNs);
+    }
+  }
+
+  /** Handles a request that waits because a member is silent, so that nothing is committed. */
+  void onSilentMember(long id, int responseStreamId, String responseChannel, long nowNs) {
+    onOutage(id, responseStreamId, responseChannel, MEMBER_SILENT, nowNs);
+  }
+
+  private void onOutage(long id, int streamId, String channel, String why, long nowNs) {
+    if (admit(id, MAX_WAITING, nowNs)) {
+      respond(id, streamId, channel, AnswerChannel.Status.TAKES_NOTHING, why, nowNs);
+    }
   }
 
   /** Handles a client that still uses a session which has ended. */
   void onEndedSession(long id, int responseStreamId, String responseChannel, long nowNs) {
-    respond(id, responseStreamId, responseChannel, AnswerChannel.Status.SESSION_CLOSED, "", nowNs);
+    if (admit(id, MAX_REJECTED, nowNs)) {
+      respond(
+          id, responseStreamId, responseChannel, AnswerChannel.Status.SESSION_CLOSED, "", nowNs);
+    }
+  }
+
+  private boolean admit(long id, int limit, long nowNs) {
+    if (requesters.size() < limit && !requesters.containsKey(id)) {
+      requesters.put(id, new Requester(nowNs));
+    }
+    return requesters.containsKey(id);
   }
 
   private void respond(
@@ -148,13 +182,6 @@ final class UnservedClients implements AutoCloseable {
       String why,
       long nowNs) {
     Requester client = requesters.get(id);
-    if (client == null && requesters.size() < MAX_CLIENTS) {
-      client = new Requester(nowNs);
-      requesters.put(id, client);
-    }
-    if (client == null) {
-      return;
-    }
     client.heardNs = nowNs;
     if (nowNs - client.nextNs < 0) {
       return;
@@ -182,8 +209,12 @@ final class UnservedClients implements AutoCloseable {
     outageReason = reason;
     isWaiting = nowNs - movedNs >= SETTLING_NS;
     if (requesters.isEmpty()) {
+      sweptNs = nowNs;
+    }
+    if (nowNs - sweptNs < SWEEP_NS) {
       return;
     }
+    sweptNs = nowNs;
     for (Iterator<Requester> all = requesters.values().iterator(); all.hasNext(); ) {
       Requester client = all.next();
       if (nowNs - client.heardNs >= GONE_NS) {

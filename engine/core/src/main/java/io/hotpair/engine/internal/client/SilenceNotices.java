@@ -29,7 +29,7 @@ public final class SilenceNotices {
     return NoticeCode.ANSWERS_BLOCKED.message(
         "A node receives this client's datagrams, but nothing arrives at "
             + responseChannel.substring(responseChannel.indexOf('=') + 1)
-            + ". If 'hotpair status' shows a serving primary, NAT or a firewall is in the way. "
+            + ". NAT or a firewall is probably in the way. "
             + NoticeCode.ANSWERS_BLOCKED.action().replace("`", ""));
   }
 }

@@ -187,7 +187,8 @@ public final class ReplicaAgent implements Agent {
   }
 
   private void updateClientReception(long nowNs) {
-    boolean shouldReceive = adapters.isReceivingClients(nowNs);
+    // To a client, a node that receives but never responds would look like a firewall.
+    boolean shouldReceive = adapters.isReceivingClients(nowNs) && transport.hasCluster();
     if (shouldReceive != isReceivingClients) {
       isReceivingClients = shouldReceive;
       transport.hearClients(shouldReceive);

@@ -7,7 +7,6 @@ import io.hotpair.engine.internal.duty.StallMonitor.Job;
 import io.hotpair.engine.internal.host.AgentWrapper;
 import io.hotpair.engine.internal.host.HostProcess;
 import io.hotpair.engine.internal.host.IdleMode;
-import io.hotpair.engine.internal.host.IsolatedAgent;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.host.PinnedAgent;
 import io.hotpair.engine.internal.launch.ReplicaPlan;
@@ -174,9 +173,9 @@ public final class ReplicaThreads implements AutoCloseable {
     }
   }
 
-  /** Starts a background task whose failure only raises a notice; see {@link IsolatedAgent}. */
+  /** Starts a background task; see {@link IsolatedFaults#isolated}. */
   public void startIsolated(Agent agent, long idleNs) {
-    startInBackground(new IsolatedAgent(agent, faults), idleNs);
+    start(new SleepingIdleStrategy(idleNs), faults.isolated(agent));
   }
 
   /** Like {@link #startIsolatedOnActivity}, for a task that is repeated until the replica fails. */
@@ -184,24 +183,26 @@ public final class ReplicaThreads implements AutoCloseable {
     startIsolatedOnActivity(new Repeated(name, work, failure), idleNs);
   }
 
-  /** Starts slow work on a thread that mostly sleeps. Any exception stops the replica. */
-  public void startInBackground(Agent agent, long idleNs) {
-    start(new SleepingIdleStrategy(idleNs), agent);
+  /** Starts a background task; see {@link IsolatedFaults#essential}. */
+  public void startEssential(Agent agent, long idleNs) {
+    start(new SleepingIdleStrategy(idleNs), faults.essential(agent));
   }
 
-  /** Repeats slow background work until the replica fails. Any exception stops the replica. */
+  /** Like {@link #startEssential}, for a task that is repeated until the replica fails. */
   public void repeat(String name, IntSupplier work, long idleNs) {
-    startInBackground(new Repeated(name, work, failure), idleNs);
+    startEssential(new Repeated(name, work, failure), idleNs);
   }
 
   /** Like {@link #startIsolated}, but the thread blocks while the node has no {@link Activity}. */
   public void startIsolatedOnActivity(Agent agent, long idleNs) {
-    start(activity.idleStrategy(idleNs), new IsolatedAgent(agent, faults));
+    start(activity.idleStrategy(idleNs), faults.isolated(agent));
   }
 
   /** Like {@link #repeat}, but the thread blocks while the node has no {@link Activity}. */
   public void repeatOnActivity(String name, IntSupplier work) {
-    start(activity.idleStrategy(BACKGROUND_IDLE_NS), new Repeated(name, work, failure));
+    start(
+        activity.idleStrategy(BACKGROUND_IDLE_NS),
+        faults.essential(new Repeated(name, work, failure)));
   }
 
   /**
@@ -232,7 +233,7 @@ public final class ReplicaThreads implements AutoCloseable {
   /** Call this before {@link #startDuties}, so that commits go on until the duty threads end. */
   public void startFsyncs(FsyncAgents agents) {
     fsyncs = agents.all();
-    fsyncs.forEach(agent -> start(agent, agent));
+    fsyncs.forEach(agent -> start(agent, faults.essential(agent)));
   }
 
   private void start(IdleStrategy idle, Agent agent) {

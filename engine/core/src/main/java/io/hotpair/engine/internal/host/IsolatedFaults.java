@@ -4,8 +4,13 @@ import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.text.StackTraces;
 import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.journal.JournalException;
+import io.hotpair.transport.task.BackgroundTask;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * Reports exceptions that do not affect the serving state. If a callback or task fails repeatedly,
@@ -21,6 +26,28 @@ public final class IsolatedFaults {
   public IsolatedFaults(EventLog log) {
     this.log = log;
     var _ = OutOfMemory.HEAP; // initializes the class while there is room
+  }
+
+  /**
+   * Wraps a background task that cannot damage the serving state. A failure raises a notice, and
+   * the task runs again. Only a {@link JournalException} stops the process, because the disk may
+   * have lost written data.
+   */
+  public Agent isolated(Agent task) {
+    return wrap(task, error -> error instanceof JournalException);
+  }
+
+  /**
+   * Wraps a background task without which the process must not serve. Only a lack of memory raises
+   * a notice and lets the task run again, so each cycle must be repeatable.
+   */
+  public Agent essential(Agent task) {
+    return wrap(task, error -> !OutOfMemory.mayExplain(error));
+  }
+
+  private Agent wrap(Agent task, Predicate<Throwable> isFatal) {
+    return new BackgroundTask(
+        task, isFatal, error -> onTaskFailed(task.roleName(), error), SystemNanoClock.INSTANCE);
   }
 
   /**

@@ -10,6 +10,7 @@ import io.hotpair.transport.keys.KeyEvent;
 import io.hotpair.transport.memory.BufferNeed;
 import io.hotpair.transport.memory.ClientRoomEvent;
 import io.hotpair.transport.socket.PathEvent;
+import io.hotpair.transport.task.TaskFailedEvent;
 import java.io.IOException;
 
 /** Writes non-fatal network errors to the event log. Thread-safe. */
@@ -44,6 +45,8 @@ public final class NetworkWarnings {
       log.notices().report(NoticeCode.SHARED_MEMORY_DELETED, "memoryDeleted", warning.getMessage());
     } else if (warning instanceof HostNameEvent event) {
       note(NoticeCode.HOST_UNRESOLVED, "host." + event.host(), !event.isKnown(), event);
+    } else if (warning instanceof TaskFailedEvent event) {
+      new IsolatedFaults(log).onTaskFailed(event.task(), event.failure());
     }
   }
 

@@ -1,7 +1,9 @@
 package io.hotpair.engine.internal.snapshot;
 
+import com.sun.management.ThreadMXBean;
 import io.hotpair.engine.kernel.state.StateRestorer;
 import io.hotpair.engine.service.ReplicatedService;
+import java.lang.management.ManagementFactory;
 import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -146,10 +148,12 @@ public final class CheckedServiceFactory implements Supplier<ReplicatedService> 
     }
   }
 
+  /** The heap's use would include other threads' garbage, and a collection could lower it. */
   private ReplicatedService getAndMeasure() {
-    long before = JvmHeap.INSTANCE.usedBytes();
+    ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+    long before = threads.getCurrentThreadAllocatedBytes();
     ReplicatedService service = get();
-    initialBytes = Math.max(0, JvmHeap.INSTANCE.usedBytes() - before);
+    initialBytes = threads.getCurrentThreadAllocatedBytes() - before;
     return service;
   }
 

@@ -37,6 +37,7 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
 
   private volatile Runnable restoring;
   private volatile long firstOutputToSend;
+  private boolean isRestoreUnfinished;
 
   /**
    * Creates an instance, and picks up any partial snapshot that an earlier process received.
@@ -190,8 +191,10 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
     Runnable due = restoring;
     if (due != null) {
       restoring = null;
+      isRestoreUnfinished = true;
       incoming.finishInstall();
       due.run();
+      isRestoreUnfinished = false;
       count++;
     }
     count += incoming.work();
@@ -202,6 +205,11 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
     }
     closeUnused();
     return count;
+  }
+
+  /** Returns whether {@link #work} has failed within a restore, which cannot be repeated. */
+  public boolean isRestoreUnfinished() {
+    return isRestoreUnfinished;
   }
 
   /**

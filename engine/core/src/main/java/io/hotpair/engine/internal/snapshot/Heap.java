@@ -10,9 +10,12 @@ public interface Heap {
   /** Returns the bytes in use, including garbage. This is cheap enough to call for every record. */
   long usedBytes();
 
-  /** Returns the bytes in use outside the young generation, including garbage. */
+  /**
+   * Returns the bytes that have outlived a collection, including what has become garbage since. No
+   * long-lived state is larger, unless it has grown within the current collection cycle.
+   */
   default long oldBytes() {
-    return usedBytes();
+    return retainedBytes();
   }
 
   /** Returns the share of {@code -XX:MaxDirectMemorySize} that is in use, from 0 to 1. */

@@ -14,12 +14,13 @@ import java.lang.ref.SoftReference;
  * #hasRoomForThird}). An operator meets both with four times the size of the state, plus the heap
  * in use at launch.
  *
- * <p>Only a full garbage collection could measure the state, so its size is an estimate. In case
- * that is too low, the guard keeps a softly referenced reserve when the heap is tight. The JVM
- * frees the reserve before it throws the error in any thread. The serving threads then have room,
- * and {@link #check} abandons the snapshot. Use this class only on the snapshot thread.
+ * <p>The size of the state comes from a {@link HeapEstimate}. In case that is too low, the guard
+ * keeps a softly referenced reserve when the heap is tight. The JVM frees the reserve before it
+ * throws the error in any thread. The serving threads then have room, and {@link #check} abandons
+ * the snapshot. Use this class only on the snapshot thread.
  */
 public final class HeapGuard {
+  private static final long NONE_DROPPED = -1;
   private static final int RESERVE_FRACTION = 16;
   private static final long MAX_RESERVE_BYTES = 32 << 20;
 
@@ -29,19 +30,19 @@ public final class HeapGuard {
    */
   private static final int CHUNK_BYTES = 256 << 10;
 
-  /**
-   * The assumed maximum ratio between the state's heap size and the length of its snapshot. Without
-   * this limit, heap that the embedding application uses would be counted as service state.
-   */
-  private static final int MAX_EXPANSION = 32;
-
   /** The room for a third instance, and for the serving instance to grow by half, in states. */
   private static final double PROOF_ROOM = 1.5;
 
   private final Heap heap;
+  private final HeapEstimate estimate;
   private final long initialBytes;
-  private final long baselineBytes;
   private final long reserveBytes;
+
+  /** The heap that is not state. At first this includes the launch's garbage. */
+  private long baselineBytes;
+
+  /** The size of one instance's state, as estimated before the second instance was created. */
+  private long stateBytes;
 
   /**
    * Memory that the JVM frees before it throws an {@link OutOfMemoryError}, or null while the heap
@@ -56,7 +57,7 @@ public final class HeapGuard {
    * The value of {@link Heap#retainedBytes} when the second service instance was dropped. The value
    * still includes that instance, so it must not be used for estimates.
    */
-  private long staleBytes;
+  private long staleBytes = NONE_DROPPED;
 
   /**
    * Creates the guard. Call this before the serving instance has any state.
@@ -65,6 +66,7 @@ public final class HeapGuard {
    */
   public HeapGuard(Heap heap, long initialBytes) {
     this.heap = heap;
+    estimate = new HeapEstimate(heap);
     this.initialBytes = initialBytes;
     baselineBytes = heap.usedBytes();
     reserveBytes = Math.min(heap.maxBytes() / RESERVE_FRACTION, MAX_RESERVE_BYTES);
@@ -77,12 +79,12 @@ public final class HeapGuard {
    * @throws SnapshotException if the instance is not expected to fit.
    */
   void requireRoom(long snapshotBytes) {
-    long measured = heap.retainedBytes();
-    long retained = Math.max(initialBytes, measured == staleBytes ? 0 : measured);
+    long retained = Math.max(initialBytes, liveBytes(snapshotBytes));
     long growth = Math.max(0, retained - baselineBytes);
-    if (snapshotBytes > 0) {
-      growth = Math.min(growth, MAX_EXPANSION * snapshotBytes);
+    if (snapshotBytes > 0) { // the rest belongs to the embedding application
+      growth = Math.min(growth, HeapEstimate.MAX_EXPANSION * snapshotBytes);
     }
+    stateBytes = growth;
     // After the estimate has proved too low, count everything on the heap as state.
     long needed = wasExhausted ? retained : initialBytes + growth;
     if (!fits(retained, needed)) {
@@ -90,10 +92,20 @@ public final class HeapGuard {
     }
   }
 
+  /** Returns the estimate, or 0 while it includes a dropped instance. */
+  private long liveBytes(long snapshotBytes) {
+    long measured = heap.retainedBytes();
+    if (measured > 0) {
+      baselineBytes = Math.min(baselineBytes, measured);
+    }
+    return measured == staleBytes ? 0 : estimate.bytes(snapshotBytes);
+  }
+
   /** Returns whether the heap and direct memory have {@link #PROOF_ROOM} beside two instances. */
-  boolean hasRoomForThird() {
-    long used = heap.oldBytes();
-    // The snapshot's length says nothing here, because a service may preallocate its pools.
+  boolean hasRoomForThird(long snapshotBytes) {
+    // The last collection may be older than the second instance.
+    long used = Math.max(liveBytes(snapshotBytes), baselineBytes + 2 * stateBytes);
+    // The snapshot's length is no limit here, because a service may preallocate its pools.
     long state = initialBytes + Math.max(0, used - baselineBytes) / 2;
     return heap.directShare() <= 2 / (2 + PROOF_ROOM)
         && (state < reserveBytes || fits(used, (long) (PROOF_ROOM * state)));
@@ -153,7 +165,7 @@ public final class HeapGuard {
   /** Called after the second instance has been dropped. */
   void onDropped() {
     reserve = null;
-    staleBytes = wasExhausted ? 0 : heap.retainedBytes();
+    staleBytes = wasExhausted ? NONE_DROPPED : heap.retainedBytes();
   }
 
   private SnapshotException noRoom(String finding) {

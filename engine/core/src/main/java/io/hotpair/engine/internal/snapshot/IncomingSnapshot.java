@@ -237,6 +237,7 @@ final class IncomingSnapshot implements AutoCloseable {
   }
 
   private void verify() {
+    closeCopies(); // an earlier attempt may have run out of memory
     try {
       partial.force();
       SnapshotFile file = store.verify(partial.path, pacer);

@@ -6,6 +6,8 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 
 /** The heap of this JVM. */
@@ -25,7 +27,18 @@ public enum JvmHeap implements Heap {
 
   @Override
   public long oldBytes() {
-    return sumOfOldPools(MemoryPoolMXBean::getUsage);
+    List<MemoryPoolMXBean> old = oldPools();
+    // Without generations, the heap's use is mostly short-lived garbage.
+    return old.isEmpty() ? retainedBytes() : sum(old, MemoryPoolMXBean::getUsage);
+  }
+
+  /** Returns the most that long-lived objects can take. */
+  public long oldLimitBytes() {
+    return oldPools().stream()
+        .mapToLong(pool -> pool.getUsage().getMax())
+        .filter(max -> max > 0)
+        .min()
+        .orElse(maxBytes());
   }
 
   @Override
@@ -54,18 +67,28 @@ public enum JvmHeap implements Heap {
 
   @Override
   public long retainedBytes() {
-    return sumOfOldPools(MemoryPoolMXBean::getCollectionUsage);
+    List<MemoryPoolMXBean> old = oldPools();
+    return sum(old.isEmpty() ? pools() : old, MemoryPoolMXBean::getCollectionUsage);
   }
 
-  private static long sumOfOldPools(Function<MemoryPoolMXBean, MemoryUsage> usageOf) {
-    long bytes = 0;
-    for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
-      // Eden and survivor spaces have no usage threshold, whatever the collector calls them.
-      if (pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported()) {
-        MemoryUsage usage = usageOf.apply(pool);
-        bytes += usage == null ? 0 : usage.getUsed();
-      }
-    }
-    return bytes;
+  private static List<MemoryPoolMXBean> pools() {
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getType() == MemoryType.HEAP)
+        .toList();
+  }
+
+  private static List<MemoryPoolMXBean> oldPools() {
+    return pools().stream()
+        .filter(pool -> pool.getName().contains("Old") || pool.getName().contains("Tenured"))
+        .toList();
+  }
+
+  private static long sum(
+      List<MemoryPoolMXBean> pools, Function<MemoryPoolMXBean, MemoryUsage> usageOf) {
+    return pools.stream()
+        .map(usageOf)
+        .filter(Objects::nonNull)
+        .mapToLong(MemoryUsage::getUsed)
+        .sum();
   }
 }

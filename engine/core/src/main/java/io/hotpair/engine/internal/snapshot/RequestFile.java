@@ -20,11 +20,7 @@ final class RequestFile {
   }
 
   boolean isPending() {
-    try {
-      return !isStuck && disk.exists(path);
-    } catch (OutOfMemoryError e) {
-      return false; // a query can fill the heap for a while, and the request remains
-    }
+    return !isStuck && disk.exists(path);
   }
 
   /** Returns whether deleting failed. The leftover file must not trigger snapshots endlessly. */

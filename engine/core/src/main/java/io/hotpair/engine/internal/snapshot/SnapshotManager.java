@@ -44,6 +44,11 @@ public final class SnapshotManager {
   /** The purpose of the snapshot in progress, or null. */
   private Purpose running;
 
+  /** Why the last snapshot has failed, until that is reported. Otherwise null. */
+  private Throwable unreported;
+
+  private Purpose unreportedPurpose;
+
   private enum Purpose {
     /** The snapshot only speeds up the next start. */
     OPTIONAL,
@@ -88,6 +93,7 @@ public final class SnapshotManager {
   public int work() {
     int count = 0;
     snapshotter.keepAlive();
+    reportFailure();
     if (running == null) {
       begin();
     }
@@ -200,8 +206,18 @@ public final class SnapshotManager {
       }
     } catch (Throwable e) { // the service's code runs here, and can throw anything
       if (!Thread.currentThread().isInterrupted()) { // An interrupt means shutdown.
-        onNotTaken(now, e);
+        unreported = e;
+        unreportedPurpose = now;
+        reportFailure();
       }
+    }
+  }
+
+  /** The report may run out of memory too. The next cycle then repeats it. */
+  private void reportFailure() {
+    if (unreported != null) {
+      onNotTaken(unreportedPurpose, unreported);
+      unreported = null;
     }
   }
 

@@ -181,7 +181,7 @@ public final class Snapshotter {
   private void runTrial(Pacer pace) {
     // A gauge or a thread may keep the old instance's state in memory. Both nodes would then run
     // out of it, and only a full garbage collection could tell beforehand.
-    if (!instance.freesItself() && !heap.hasRoomForThird()) {
+    if (!instance.freesItself() && !heap.hasRoomForThird(store.newest().length())) {
       proof.waive();
       return;
     }

@@ -38,7 +38,7 @@ public final class DiskProbe implements Agent {
   private volatile @Nullable ProcessFile processFile;
 
   /**
-   * Creates the probe. Raises a notice immediately if the directory is on a network file system.
+   * Creates the probe. Raises a notice immediately if the directory is on an unsafe file system.
    *
    * @param waitsSinceNs set to the start time of the current write, and to 0 between writes
    * @param notices the process's notices, which are published without using the disk
@@ -49,7 +49,7 @@ public final class DiskProbe implements Agent {
     directories.addAll(DiskLayout.separate(absolute));
     this.waitsSinceNs = waitsSinceNs;
     this.notices = notices;
-    directories.forEach(each -> NetworkFileSystems.warn(each, notices));
+    directories.forEach(each -> UnsafeFileSystems.warn(each, notices));
   }
 
   /** Also checks the process's files in shared memory, from now on. Returns this probe. */

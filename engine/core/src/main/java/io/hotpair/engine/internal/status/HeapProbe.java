@@ -2,11 +2,10 @@ package io.hotpair.engine.internal.status;
 
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryPoolMXBean;
-import java.lang.management.MemoryType;
-import java.lang.management.MemoryUsage;
+import io.hotpair.engine.internal.snapshot.HeapEstimate;
+import io.hotpair.engine.internal.snapshot.JvmHeap;
 import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 
 /** Raises a notice while the heap is nearly full. It never causes a garbage collection. */
 public final class HeapProbe {
@@ -21,14 +20,15 @@ public final class HeapProbe {
   private final String text =
       "The heap of "
           + (Runtime.getRuntime().maxMemory() >> 20)
-          + " MiB is nearly full, so a full garbage collection may soon cause a failover. If that"
-          + " frees too little, this node stops, and the other node may stop too. Unless this"
-          + " notice clears by itself, raise -Xmx and restart one node at a time.";
+          + " MiB is nearly full. If it fills up, this node stops, and the other node may stop too."
+          + " Raise -Xmx, and restart one node at a time.";
 
   private boolean isLow;
 
-  public HeapProbe(Notices notices) {
-    this(notices, HeapProbe::shareInUse);
+  /** {@code snapshotBytes} returns the newest snapshot's length, or 0. */
+  public static HeapProbe ofThisJvm(Notices notices, LongSupplier snapshotBytes) {
+    HeapEstimate estimate = new HeapEstimate(JvmHeap.INSTANCE);
+    return new HeapProbe(notices, () -> shareInUse(estimate, snapshotBytes.getAsLong()));
   }
 
   HeapProbe(Notices notices, DoubleSupplier share) {
@@ -47,38 +47,11 @@ public final class HeapProbe {
     }
   }
 
-  /**
-   * Returns the share of the heap that long-lived objects take. What the last collection retained
-   * does not suffice: with a small young generation, the old one is first collected when the heap
-   * is full.
-   */
-  private static double shareInUse() {
-    Runtime runtime = Runtime.getRuntime();
-    double max = runtime.maxMemory();
-    double used = runtime.totalMemory() - runtime.freeMemory();
-    if (used < max / 2) {
-      return used / max; // the usual case allocates nothing
+  private static double shareInUse(HeapEstimate estimate, long snapshotBytes) {
+    JvmHeap heap = JvmHeap.INSTANCE;
+    if (heap.usedBytes() < heap.maxBytes() / 2) {
+      return 0; // the usual case allocates nothing
     }
-    boolean hasEden = false;
-    double oldUsed = 0;
-    double oldRetained = 0;
-    double oldMax = 0;
-    for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
-      if (pool.getType() != MemoryType.HEAP) {
-        continue;
-      }
-      // Eden and survivor spaces have no usage threshold, whatever the collector calls them.
-      if (!pool.isUsageThresholdSupported()) {
-        hasEden = true;
-        continue;
-      }
-      MemoryUsage usage = pool.getUsage();
-      MemoryUsage retained = pool.getCollectionUsage();
-      oldUsed += usage.getUsed();
-      oldRetained += retained == null ? 0 : retained.getUsed();
-      oldMax += usage.getMax() > 0 ? usage.getMax() : max;
-    }
-    // Without an eden, as with ZGC, the use includes short-lived garbage.
-    return Math.max(hasEden ? oldUsed / max : 0, oldRetained / Math.min(oldMax, max));
+    return (double) estimate.bytes(snapshotBytes) / heap.oldLimitBytes();
   }
 }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.status;
 
 import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.events.Severity;
 import io.hotpair.engine.internal.counters.CounterName;
 import io.hotpair.engine.internal.counters.CountersFile;
 import java.io.IOException;
@@ -230,8 +231,8 @@ public record ProcessState(
 
   /**
    * Returns one sentence for each reason why the cluster is not fully redundant, as far as this
-   * process knows. In a fully redundant cluster, the watchdog and all nodes are running, connected
-   * and serving.
+   * process knows, and one for each critical notice. The counters show what a stalled process
+   * cannot report as a notice.
    */
   public List<String> troubles() {
     List<String> troubles = new ArrayList<>();
@@ -259,12 +260,11 @@ public record ProcessState(
               + seconds(own.value(CounterName.SILENT_NS))
               + ": it is suspended, gets no CPU time, or waits for its disk");
     }
-    if (noticeCodes().containsValue(NoticeCode.FILES_MISSING.name())) {
-      troubles.add("files in its directory are gone");
-    }
-    if (noticeCodes().containsValue(NoticeCode.LOSS_UNCONFIRMED.name())) {
-      troubles.add("acknowledged operations may be LOST, and nobody has confirmed that");
-    }
+    process.notices().values().stream()
+        .map(NoticeCode::of)
+        .filter(code -> code.severity() == Severity.CRITICAL)
+        .distinct()
+        .forEach(code -> troubles.add("the notice " + code + " is critical"));
     if (isNode()) {
       addOfNode(troubles);
     } else {
@@ -292,13 +292,6 @@ public record ProcessState(
     }
     if (process.notices().containsKey(FAILED_PROOF_NOTICE)) {
       troubles.add("the service cannot restore its snapshots, so the journal will fill the disk");
-    }
-    if (noticeCodes().containsValue(NoticeCode.SNAPSHOT_UNPROVEN.name())) {
-      troubles.add(
-          "the node cannot prove its snapshots, so the journal fills the disk or a restart is at risk");
-    }
-    if (noticeCodes().containsValue(NoticeCode.LINK_STOPPED.name())) {
-      troubles.add("a link into this component has stopped");
     }
     if (own.isServing()) {
       long members = own.value(CounterName.MEMBERS);

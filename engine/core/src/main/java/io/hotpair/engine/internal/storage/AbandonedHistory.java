@@ -1,6 +1,5 @@
 package io.hotpair.engine.internal.storage;
 
-import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.snapshot.BaselineFile;
 import io.hotpair.engine.internal.snapshot.Disk;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
@@ -37,6 +36,7 @@ final class AbandonedHistory {
   private final StoragePlan plan;
   private final StoragePort port;
   private final Disk disk;
+  private final DiscardedNotice discarded;
 
   /**
    * The content of the file.
@@ -49,6 +49,7 @@ final class AbandonedHistory {
     this.plan = plan;
     this.port = port;
     disk = port.disk();
+    discarded = new DiscardedNotice(disk, plan.directory(), plan.log().notices());
   }
 
   /** Makes the next launch leave the history. {@code derived} is copied with the journal. */
@@ -73,21 +74,18 @@ final class AbandonedHistory {
             divergence.appliedTo(),
             "keptIn",
             copy.toString());
-    plan.log()
-        .notices()
-        .raise(
-            NoticeCode.HISTORY_DISCARDED,
-            "historyGivenUp",
-            "Operations may be LOST: this node had "
-                + (divergence.isOfSkip()
-                    ? "other skips than the primary"
-                    : "records that the primary does not have")
-                + ". Both histories are equal up to record "
-                + divergence.sharedTo()
-                + ". It continues with the primary's history, and keeps its old files in "
-                + copy
-                + ". To find the first lost operation, run 'hotpair journal diff' on that directory"
-                + " and the primary's journal.");
+    discarded.add(
+        copy,
+        "Operations may be LOST: this node had "
+            + (divergence.isOfSkip()
+                ? "other skips than the primary"
+                : "records that the primary does not have")
+            + ". Both histories are equal up to record "
+            + divergence.sharedTo()
+            + ". It continues with the primary's history, and keeps its old files in "
+            + copy
+            + ". To find the first lost operation, run 'hotpair journal diff' on that directory"
+            + " and the primary's journal. Then move that directory away, which ends this notice.");
   }
 
   /** Removes what {@link #leave} has named. Call this directly after opening the journal. */

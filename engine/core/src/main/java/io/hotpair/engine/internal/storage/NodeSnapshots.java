@@ -32,6 +32,7 @@ import io.hotpair.journal.writer.SegmentedJournal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.NanoClock;
 
@@ -66,7 +67,7 @@ public final class NodeSnapshots implements AutoCloseable {
   private BooleanSupplier isReplayUnconfirmed = () -> false;
 
   private volatile Snapshotter snapshotter;
-  private volatile long installed;
+  private final AtomicLong installed = new AtomicLong();
   private long nextNs;
 
   NodeSnapshots(
@@ -178,6 +179,11 @@ public final class NodeSnapshots implements AutoCloseable {
     return store.newest().sequence();
   }
 
+  /** Returns the length of the newest snapshot, or 0 if there is none. Thread-safe. */
+  public long newestLength() {
+    return store.newest().length();
+  }
+
   /**
    * Enables snapshots, if the service has a factory. Call this before the snapshot thread starts.
    */
@@ -261,7 +267,7 @@ public final class NodeSnapshots implements AutoCloseable {
 
   /** Records that a snapshot from the primary has been installed. Thread-safe. */
   public void onInstalled(long sequence) {
-    installed = sequence;
+    installed.set(sequence);
   }
 
   /** Returns the snapshot thread's pulse, which beats in each cycle and in each paced step. */
@@ -296,19 +302,24 @@ public final class NodeSnapshots implements AutoCloseable {
     return work;
   }
 
+  /** See {@link FileSnapshotTransfers#isRestoreUnfinished}. */
+  public boolean isRestoreUnfinished() {
+    return transfers.isRestoreUnfinished();
+  }
+
   /**
    * Bounds the snapshots of a node that installs one after another. That needs no proof, because
    * the journal no longer continues any but the last one installed.
    */
   private void onInstallation() {
-    long sequence = installed;
+    long sequence = installed.get();
     if (sequence == 0) {
       return;
     }
-    installed = 0;
     if (keeper != null) {
       keeper.onInstalled(sequence);
     }
+    installed.compareAndSet(sequence, 0); // only now, because the call may run out of memory
     try {
       store.list().stream()
           .filter(entry -> entry.sequence() < sequence)

@@ -8,7 +8,8 @@ import io.hotpair.journal.JournalException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Decides what follows a replay that has differed from the stored digests (S9, S10). The node
@@ -23,6 +24,7 @@ final class ReplayMismatches {
    */
   private static final String REPLACED_NAME = "REPLACED";
 
+  private static final Pattern REPLACED_FORM = Pattern.compile("([0-9]{1,18}) ([0-9]{1,18})");
   private static final String STOP_NOTICE = "replayMismatch";
 
   private final Path directory;
@@ -30,6 +32,8 @@ final class ReplayMismatches {
   private final AdapterLog log;
   private final MismatchFile file;
   private final Path replaced;
+
+  private record Replaced(long matchedTo, long sequence) {}
 
   /** Learns that accepted results begin to differ after one record, and by another. */
   @FunctionalInterface
@@ -42,7 +46,6 @@ final class ReplayMismatches {
     directory = plan.directory();
     log = plan.log();
     file = new MismatchFile(port.disk(), directory);
-
     replaced = directory.resolve(REPLACED_NAME);
   }
 
@@ -60,10 +63,8 @@ final class ReplayMismatches {
         "id",
         mismatch.id());
     String text = describe(found, mismatch);
-
     try {
       file.store(mismatch);
-
     } catch (IOException e) {
       text += ". Before that command, fix the disk and start this node once more: " + e;
     }
@@ -102,7 +103,7 @@ final class ReplayMismatches {
       if (mismatch != null && mismatch.acceptedWhy() != null) {
         long matchedTo = mismatch.matchedTo();
         if (port.disk().exists(replaced)) {
-          matchedTo = Math.min(matchedTo, readReplaced()[0]);
+          matchedTo = Math.min(matchedTo, readReplaced().matchedTo());
         }
         port.disk().replace(replaced, matchedTo + " " + mismatch.sequence() + "\n");
         onAccepted.run();
@@ -119,8 +120,8 @@ final class ReplayMismatches {
         mismatch = null;
       }
       if (port.disk().exists(replaced)) {
-        long[] records = readReplaced();
-        replacements.onReplaced(records[0], records[1]);
+        Replaced records = readReplaced();
+        replacements.onReplaced(records.matchedTo(), records.sequence());
       }
       return mismatch == null ? 0 : mismatch.sequence();
     } catch (IOException e) {
@@ -129,11 +130,11 @@ final class ReplayMismatches {
   }
 
   /** A damaged file still shows that results were replaced. */
-  private long[] readReplaced() throws IOException {
-    String text = port.disk().readText(replaced).strip();
-    return text.matches("[0-9]{1,18} [0-9]{1,18}")
-        ? Stream.of(text.split(" ")).mapToLong(Long::parseLong).toArray()
-        : new long[2];
+  private Replaced readReplaced() throws IOException {
+    Matcher numbers = REPLACED_FORM.matcher(port.disk().readText(replaced).strip());
+    return numbers.matches()
+        ? new Replaced(Long.parseLong(numbers.group(1)), Long.parseLong(numbers.group(2)))
+        : new Replaced(0, 0);
   }
 
   /** Forgets that results were replaced. Call this periodically. */

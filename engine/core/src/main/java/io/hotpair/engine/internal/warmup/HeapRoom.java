@@ -1,5 +1,7 @@
 package io.hotpair.engine.internal.warmup;
 
+import io.hotpair.engine.internal.snapshot.Heap;
+import io.hotpair.engine.internal.snapshot.JvmHeap;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryUsage;
@@ -24,7 +26,7 @@ final class HeapRoom {
 
   private static final int SHARE_OF_FREE_HEAP = 4;
 
-  private final Runtime runtime = Runtime.getRuntime();
+  private final Heap heap = JvmHeap.INSTANCE;
   private final long limitBytes;
   private final long grownOldBytes;
 
@@ -33,7 +35,7 @@ final class HeapRoom {
 
   /** Grants at most a quarter of the heap that is free now. */
   HeapRoom() {
-    limitBytes = usedBytes() + (runtime.maxMemory() - usedBytes()) / SHARE_OF_FREE_HEAP;
+    limitBytes = heap.oldBytes() + (heap.maxBytes() - heap.oldBytes()) / SHARE_OF_FREE_HEAP;
     oldPool =
         ManagementFactory.getMemoryPoolMXBeans().stream()
             .filter(pool -> OLD_POOLS.contains(pool.getName()))
@@ -45,14 +47,10 @@ final class HeapRoom {
   /** Returns the remaining room, which is negative once it is used up. */
   long bytes() {
     if (oldPool == null) {
-      return limitBytes - usedBytes();
+      return limitBytes - heap.oldBytes();
     }
     MemoryUsage old = oldPool.getUsage();
     long capacity = Math.min(old.getMax(), Math.max(old.getCommitted(), grownOldBytes));
     return Math.min(limitBytes, capacity - MARGIN_BYTES) - old.getUsed();
-  }
-
-  private long usedBytes() {
-    return runtime.totalMemory() - runtime.freeMemory();
   }
 }

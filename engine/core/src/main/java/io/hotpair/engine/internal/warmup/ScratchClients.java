@@ -93,7 +93,13 @@ public final class ScratchClients implements AutoCloseable {
   public ScratchClients(Settings settings, OperationGenerator generator) {
     this.settings = settings.with(Setting.THREADS, ThreadingMode.SHARED);
     this.generator = generator;
-    senderClients = new SenderClients(this.settings, true, new SenderClients.Listener() {}, IGNORE);
+    senderClients =
+        new SenderClients(
+            this.settings,
+            true,
+            SenderClients.TakenName.YIELD,
+            new SenderClients.Listener() {},
+            IGNORE);
     maxLength = settings.getInt(Setting.OPERATION_MAX_LENGTH);
   }
 

@@ -43,8 +43,26 @@ public final class SenderClients implements AutoCloseable {
     default void onQueryResponse(boolean isRefused) {}
   }
 
+  /** What happens if another program has opened a sender's session name. */
+  public enum TakenName {
+    /** That program keeps the name, and the sender fails. */
+    YIELD,
+    /** That program is fenced. */
+    TAKE_OVER;
+
+    /** All test senders count as one holder, so that they can follow each other. */
+    private static final long HOLDER_ID = 1;
+
+    private SessionName on(String name) {
+      return this == YIELD
+          ? new NamedSession(name, 0, HOLDER_ID, 0, 1).resume()
+          : SessionName.of(name);
+    }
+  }
+
   private final Settings settings;
   private final boolean isOrderStrict;
+  private final TakenName claim;
   private final Listener listener;
   private final ErrorHandler errorHandler;
   private final Map<String, ClientDriver> driversByKey = new HashMap<>();
@@ -58,7 +76,12 @@ public final class SenderClients implements AutoCloseable {
   private int turn;
 
   public SenderClients(
-      Settings settings, boolean isOrderStrict, Listener listener, ErrorHandler errorHandler) {
+      Settings settings,
+      boolean isOrderStrict,
+      TakenName claim,
+      Listener listener,
+      ErrorHandler errorHandler) {
+    this.claim = claim;
     this.settings = settings;
     this.isOrderStrict = isOrderStrict;
     this.listener = listener;
@@ -190,7 +213,7 @@ public final class SenderClients implements AutoCloseable {
     }
 
     private HotpairClient open() {
-      SessionName name = sender.name().isEmpty() ? null : SessionName.of(sender.name());
+      SessionName name = sender.name().isEmpty() ? null : claim.on(sender.name());
       return HotpairClient.connect(
           new ClientContext().settings(own).driver(driver).sessionName(name).listener(this));
     }
@@ -284,6 +307,17 @@ public final class SenderClients implements AutoCloseable {
                 + " was applied, but the service closed the session before the answer arrived");
       }
       lastAnswered = session.lastApplied();
+    }
+
+    @Override
+    public void onFenced(long lastApplied, String reason) {
+      if (lastAnswered < 0) {
+        throw new IllegalStateException(
+            "another program has opened the session name '"
+                + sender.name()
+                + "', and may still use it. Nothing was sent in that name. Name other senders, or give --take-over, which fences that program");
+      }
+      onSessionLost(reason);
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.hotpair.engine.internal.watchdog;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.host.HostProcess;
-import io.hotpair.engine.internal.host.IsolatedAgent;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.status.DiskProbe;
 import io.hotpair.engine.internal.status.ProcessFile;
@@ -153,7 +152,7 @@ public final class RunningWatchdog implements AutoCloseable {
    */
   private static AgentThread runIsolated(
       Agent task, long idleNs, EventLog log, ErrorHandler errors) {
-    Agent isolated = new IsolatedAgent(task, new IsolatedFaults(log));
+    Agent isolated = new IsolatedFaults(log).isolated(task);
     return new AgentThread(isolated, new SleepingIdleStrategy(idleNs), errors);
   }
 

@@ -5,6 +5,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.host.HostProcess;
+import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.host.SiteSettings;
 import io.hotpair.engine.internal.threads.AgentThread;
 import io.hotpair.engine.kernel.watchdog.placement.PrimaryScheduler;
@@ -100,7 +101,7 @@ public final class WatchdogGroup implements AutoCloseable {
     Path directory = Path.of(common.get(Setting.DIR)).resolve(SystemSettings.WATCHDOG);
     try {
       log = EventLog.open(directory.resolve("scheduler-events.jsonl"), "scheduler");
-      Drains agent = new Drains(directory, this, log);
+      Agent agent = new IsolatedFaults(log).essential(new Drains(directory, this, log));
       drains = new AgentThread(agent, new SleepingIdleStrategy(LOOK_NS), errorHandler);
     } catch (IOException e) {
       throw common.refuse(Setting.DIR, e.getMessage()).retryable();

@@ -308,10 +308,10 @@ public final class ReplicaWiring {
   }
 
   /**
-   * The first young collection under load would otherwise copy the startup's objects, which can
-   * take 60 ms. A full one takes longer than the failure-detection timeout, so it must end before
-   * the node can join a view. In a shared process, it would stop components that are already
-   * serving.
+   * Lets the heap checks start from a measurement. With a generational collector, the first
+   * collection under load would also copy the startup's objects, which can take 60 ms. A full one
+   * must end before the node can join a view. In a shared process, it could stop components that
+   * are already serving.
    */
   private void collectStartupGarbage() {
     CheckedServiceFactory factory = plan.application().factory();
@@ -385,7 +385,7 @@ public final class ReplicaWiring {
       LinkTasks links = new LinkTasks(node.links(), settings.directory, log);
       threads.repeat("hotpair-links", links::doWork, ReplicaThreads.UPKEEP_IDLE_NS);
     }
-    HeapProbe heap = new HeapProbe(log.notices());
+    HeapProbe heap = HeapProbe.ofThisJvm(log.notices(), snapshots::newestLength);
     threads.repeatIsolatedOnActivity(
         "hotpair-upkeep",
         () -> {
@@ -395,10 +395,22 @@ public final class ReplicaWiring {
         ReplicaThreads.UPKEEP_IDLE_NS);
     snapshots.enableFor(node);
     stalls.watch(Job.SNAPSHOTS, snapshots.pulse(), () -> snapshots.position(node), () -> "");
-    threads.repeatOnActivity("hotpair-snapshots", snapshots::doWork);
+    threads.repeatOnActivity("hotpair-snapshots", this::workOnSnapshots);
     threads.startIsolatedOnActivity(outputs, ReplicaThreads.BACKGROUND_IDLE_NS);
     threads.startPageToucher(journal);
     threads.startIsolatedOnActivity(deleted, ReplicaThreads.UPKEEP_IDLE_NS);
+  }
+
+  /** Even a lack of memory stops the node if it has left the state half restored (S11). */
+  private int workOnSnapshots() {
+    try {
+      return snapshots.doWork();
+    } catch (Error e) {
+      if (snapshots.isRestoreUnfinished()) {
+        failure.fail(e);
+      }
+      throw e;
+    }
   }
 
   /** Opens the file that publishes latencies. If that fails, the node serves without the file. */

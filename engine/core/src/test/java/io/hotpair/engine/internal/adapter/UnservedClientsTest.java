@@ -110,6 +110,17 @@ class UnservedClientsTest {
   }
 
   @Test
+  void shouldTellEveryClientOfACrowdWhyTheClusterWaits() {
+    for (long nowNs : new long[] {0, SECOND_NS}) {
+      for (int id = 0; id < 2000; id++) {
+        clients.onSilentMember(id, 7, "client", nowNs);
+      }
+    }
+    assertEquals(
+        2000, said.stream().filter(text -> text.contains("NO_PRIMARY: A node has")).count());
+  }
+
+  @Test
   void shouldOnlyNotifyClientsWhileItWaits() {
     clients.onDuty(NodeRole.RECOVERING, 7, WHY, 0);
     clients.onDuty(NodeRole.RECOVERING, 8, WHY, SECOND_NS);

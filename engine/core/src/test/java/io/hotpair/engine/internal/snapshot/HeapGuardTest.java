@@ -16,6 +16,7 @@ class HeapGuardTest {
   private static final long MIB = 1 << 20;
 
   private long used = 10 * MIB;
+  private long old;
   private long retained;
 
   private final Heap heap =
@@ -28,6 +29,11 @@ class HeapGuardTest {
         @Override
         public long usedBytes() {
           return used;
+        }
+
+        @Override
+        public long oldBytes() {
+          return old;
         }
 
         @Override
@@ -53,10 +59,27 @@ class HeapGuardTest {
 
   @Test
   void shouldCountAllGrowthAsStateBeforeAThirdInstance() {
-    used = 70 * MIB;
-    assertTrue(guard.hasRoomForThird());
-    used = 80 * MIB;
-    assertFalse(guard.hasRoomForThird());
+    old = 70 * MIB;
+    assertTrue(guard.hasRoomForThird(0));
+    old = 80 * MIB;
+    assertFalse(guard.hasRoomForThird(0));
+  }
+
+  @Test
+  void shouldCountTheSecondInstanceBeforeACollectionHasSeenIt() {
+    retained = 50 * MIB;
+    guard.requireRoom(10 * MIB);
+    assertFalse(guard.hasRoomForThird(10 * MIB));
+  }
+
+  @Test
+  void shouldSeeGrowthBeforeACollectionOnlyIfTheSnapshotsGrowToo() {
+    retained = 20 * MIB;
+    guard.requireRoom(MIB);
+    old = 100 * MIB;
+    assertDoesNotThrow(() -> guard.requireRoom(MIB));
+    assertTrue(guard.hasRoomForThird(MIB));
+    assertThrows(SnapshotException.class, () -> guard.requireRoom(9 * MIB));
   }
 
   @ParameterizedTest

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.events.Severity;
 import io.hotpair.engine.internal.text.Build;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,6 +59,34 @@ class ProcessStateTest {
     counters.put("node 0 link trades -> a: b: a newer build's counter", 1L);
     without.put("links", Map.of("trades -> a: b", Map.of("lag", 30L, "heldOutputs", 40L)));
     assertEquals(without, state("node-0").toJson());
+  }
+
+  @Test
+  void shouldHaveATroubleForEachCriticalNoticeAndNoOther() {
+    for (NoticeCode code : NoticeCode.values()) {
+      Path path = Path.of("watchdog");
+      var notices = new TreeMap<>(Map.of("key", code.message("Details.")));
+      var entry =
+          new ProcessFile.Entry(
+              "watchdog", 1, Build.CURRENT, null, true, path, path, "", path, notices, 0);
+
+      assertEquals(
+          code.severity() == Severity.CRITICAL
+              ? List.of("the notice " + code + " is critical")
+              : List.of(),
+          ProcessState.of(entry, Map.of("watchdog turned at ns", NOW_NS), NOW_NS).troubles());
+    }
+  }
+
+  @Test
+  void shouldTakeEveryNoticeOfALossAsCritical() {
+    for (NoticeCode code : NoticeCode.values()) {
+      if (code.impact().contains("LOST")) {
+        assertEquals(Severity.CRITICAL, code.severity(), code.name());
+      }
+    }
+    assertEquals(Severity.CRITICAL, NoticeCode.TIMELINE_CONFLICT.severity());
+    assertEquals(Severity.CRITICAL, NoticeCode.SNAPSHOT_UNPROVEN.severity());
   }
 
   @Test

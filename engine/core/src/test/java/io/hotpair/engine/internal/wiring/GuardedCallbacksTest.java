@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.Notice;
-import io.hotpair.engine.internal.host.IsolatedAgent;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.journal.JournalException;
 import java.io.IOException;
@@ -49,12 +48,20 @@ class GuardedCallbacksTest {
   }
 
   @Test
-  void shouldStopOnlyForAJournalFailureInABackgroundTask() throws InterruptedException {
-    IsolatedAgent exhausted = new IsolatedAgent(new Failing(new OutOfMemoryError("heap")), faults);
+  void shouldStopOnlyForAJournalFailureInABackgroundTask() throws Exception {
+    Agent exhausted = faults.isolated(new Failing(new OutOfMemoryError("heap")));
     assertEquals(0, exhausted.doWork());
-    Agent unsynced = new IsolatedAgent(new Failing(new JournalException("fsync")), faults);
+    assertEquals(0, faults.isolated(new Failing(new IllegalStateException())).doWork());
+    Agent unsynced = faults.isolated(new Failing(new JournalException("fsync")));
     assertThrows(JournalException.class, unsynced::doWork);
     assertEquals(List.of("task.failing"), noticeKeys());
+  }
+
+  @Test
+  void shouldRepeatAnEssentialTaskOnlyAfterALackOfMemory() throws Exception {
+    assertEquals(0, faults.essential(new Failing(new OutOfMemoryError("heap"))).doWork());
+    Agent broken = faults.essential(new Failing(new IllegalStateException()));
+    assertThrows(IllegalStateException.class, broken::doWork);
   }
 
   private record Failing(Throwable failure) implements Agent {

@@ -111,7 +111,7 @@ public enum Capacity {
   QUERY_WINDOW(256),
 
   /** The clients whose refusal waits for their channel to connect. */
-  REFUSED_CLIENTS(4),
+  REFUSED_CLIENTS(128),
 
   /** The clients without a session that are told why they wait. */
   NOTIFIED_CLIENTS(64),

@@ -78,6 +78,38 @@ class QueryHandlerTest {
     }
   }
 
+  @Test
+  void shouldNotRunASlowQueryAgainForTheRepeatsThatWaitedBehindIt() {
+    LonePrimary[] node = new LonePrimary[1];
+    NoSnapshots service =
+        new NoSnapshots() {
+          @Override
+          public int onOperation(Operation operation, MutableDirectBuffer answer) {
+            return 0;
+          }
+
+          @Override
+          public int onQuery(
+              DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
+            node[0].nowNs += 300_000_000;
+            return 0;
+          }
+        };
+    try (LonePrimary primary = new LonePrimary(directory, service)) {
+      node[0] = primary;
+      primary.open(5);
+      for (long number : new long[] {1, 2, 1, 2, 1}) {
+        ask(primary, number, 0);
+      }
+      primary.pass(300_000_000);
+      ask(primary, 1, 0); // its answer was lost
+
+      assertEquals(
+          List.of("QUERY_ANSWERED 5.1", "QUERY_ANSWERED 5.2", "QUERY_ANSWERED 5.1"),
+          primary.sent.stream().filter(each -> each.startsWith("QUERY")).toList());
+    }
+  }
+
   private static void name(LonePrimary primary, NameAction action) {
     DirectBuffer request = new NameRequest(action, "alice", 0, 5, 0).encode();
     primary.hear(ingress -> ingress.sessions().onSessionName(5, request, 0, request.capacity()));

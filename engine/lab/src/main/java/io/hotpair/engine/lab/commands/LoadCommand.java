@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
     description = {
       "Sends operations to a running cluster, and reports latencies. The rate is fixed (open loop),"
           + " and each latency is measured from the intended send time.",
-      "If the operations name their senders, the load takes over those session names.",
+      "If the operations name their senders, the load opens those session names. It refuses a name that another program has opened.",
       "The exit code is 0 only if every operation was answered."
     },
     showDefaultValues = true)
@@ -89,6 +89,11 @@ public final class LoadCommand extends Subcommand {
           "Write each second's latencies to a new file, as an HdrHistogram log in nanoseconds.")
   private Path histogramLog;
 
+  @Option(
+      names = "--take-over",
+      description = "Open the senders' names even if that fences another program.")
+  private boolean takesOver;
+
   @Option(names = "--trace", hidden = true)
   private Path trace;
 
@@ -123,6 +128,9 @@ public final class LoadCommand extends Subcommand {
       LoadObserver observer = answers.and(traced == null ? gaps : gaps.and(traced));
       LoadRunner load =
           new LoadRunner(settings, source, plan, log == null ? observer : observer.and(log));
+      if (takesOver) {
+        load.takeOverNames();
+      }
       if (traced != null) {
         traced.session(load::sessionId);
       }

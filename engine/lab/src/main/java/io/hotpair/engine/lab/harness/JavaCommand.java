@@ -43,9 +43,8 @@ public final class JavaCommand {
   public static final List<String> OF_NODES =
       List.of(
           "-Xms48m",
-          "-Xmn4m",
           "-Xmx1g",
-          "-XX:+UseSerialGC",
+          Collector.CONCURRENT,
           "-XX:-UsePerfData",
           "-XX:PerMethodTrapLimit=0",
           "-XX:-OmitStackTraceInFastThrow",
@@ -100,7 +99,10 @@ public final class JavaCommand {
       // Another JDK cannot use this JDK's class data archive.
       command.removeIf(option -> option.startsWith(ClassArchive.OPTION));
     }
-    command.addAll(Collector.applyTo(OF_NODES));
+    // Another JDK may lack this one's concurrent collector.
+    String usual = javaHome.equals(JAVA_HOME) ? Collector.CONCURRENT : Collector.SERIAL;
+    command.addAll(
+        Collector.applyTo(Collector.replace(OF_NODES, Collector.in(jvmOptions).orElse(usual))));
     command.addAll(UserOptions.maxHeap(System.getenv()));
     command.addAll(jvmOptions);
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass));

@@ -3,6 +3,7 @@ package io.hotpair.engine.operator.commands;
 import io.hotpair.engine.client.FollowerContext;
 import io.hotpair.engine.client.Output;
 import io.hotpair.engine.client.OutputListener;
+import io.hotpair.engine.client.OwnerClaim;
 import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.command.OptionChecks;
 import io.hotpair.engine.command.SettingsOptions;
@@ -53,8 +54,7 @@ public final class FollowCommand extends Subcommand implements OutputListener {
       names = "--owner",
       paramLabel = "N",
       description =
-          "Subscribe to this owner's outputs instead. A client that uses the same owner stops"
-              + " receiving them.")
+          "Subscribe to this owner's outputs instead. An owner has only one receiver, so this fails while a client uses that owner.")
   private Long owner;
 
   @Option(
@@ -107,7 +107,7 @@ public final class FollowCommand extends Subcommand implements OutputListener {
             .positionFile(positionFile)
             .listener(this);
     if (owner != null) {
-      context.owner(owner);
+      context.owner(owner).claim(OwnerClaim.unlessInUse());
     }
     if (from == null) {
       context.fromNow();

@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
       "0:the cluster is fully redundant, or --check was not given",
       "1:no process is running with this hotpair.dir",
       "2:an option or a setting is invalid",
-      "3:with --check: the cluster is not fully redundant, a loss is unconfirmed, or a local process is degraded"
+      "3:with --check: the cluster is not fully redundant, or a local process is degraded or has a critical notice"
     })
 public final class StatusCommand extends Subcommand {
   private static final int NOT_REDUNDANT = 3;
@@ -49,7 +49,9 @@ public final class StatusCommand extends Subcommand {
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean isJson;
 
-  @Option(names = "--check", description = "Exit with 3 if the cluster is not fully redundant.")
+  @Option(
+      names = "--check",
+      description = "Exit with 3 if the cluster is not fully redundant, or a notice is critical.")
   private boolean isCheck;
 
   @Override

@@ -27,10 +27,8 @@ final class DiskReadCache<T> {
    */
   synchronized Optional<T> get() {
     if (!isAsking && System.nanoTime() - nextNs >= 0) {
-      isAsking = true;
-      Thread thread = new Thread(this::ask, "console-disk");
-      thread.setDaemon(true);
-      thread.start();
+      Thread.ofPlatform().name("console-disk").daemon().start(this::ask);
+      isAsking = true; // only now, because a thread may fail to start
     }
     return latest;
   }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.operator.console;
 
 import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.counters.CounterName;
 import io.hotpair.engine.internal.counters.NodeTimes;
 import io.hotpair.engine.internal.counters.WaitTimes;
@@ -70,7 +71,9 @@ final class HostMetrics {
     metrics.add(Metric.PROCESS_NOTICES, of, process.notices().size());
     Collection<String> codes = state.noticeCodes().values();
     for (String code : new TreeSet<>(codes)) {
-      metrics.add(Metric.NOTICE, of.add("code", code), Collections.frequency(codes, code));
+      String severity = NoticeCode.valueOf(code).severity().name().toLowerCase(Locale.ROOT);
+      Labels ofCode = of.add("code", code).add("severity", severity);
+      metrics.add(Metric.NOTICE, ofCode, Collections.frequency(codes, code));
     }
     if (!process.isAlive()) {
       return;

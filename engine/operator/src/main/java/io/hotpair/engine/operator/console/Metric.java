@@ -35,7 +35,7 @@ public enum Metric {
       Type.GAUGE,
       "hotpair_notice",
       "Current notices with this code. Absent if there are none.",
-      List.of("cluster", "process", "code")),
+      List.of("cluster", "process", "code", "severity")),
   PROCESS_SILENT(
       Type.GAUGE,
       "hotpair_process_silent_seconds",

@@ -4,7 +4,7 @@ import io.aeron.logbuffer.FrameDescriptor;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.host.NativeAccess;
 import io.hotpair.engine.internal.host.PortRange;
-import io.hotpair.engine.internal.status.NetworkFileSystems;
+import io.hotpair.engine.internal.status.UnsafeFileSystems;
 import io.hotpair.journal.directory.DiskLayout;
 import io.hotpair.journal.disk.Shortage;
 import io.hotpair.journal.writer.ChronicleJournal;
@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
@@ -253,9 +252,9 @@ record HostChecks(Setup setup, Kernel kernel) {
     } catch (IOException e) {
       type = "unknown"; // Some containers hide their mount table.
     }
-    Optional<String> remote = NetworkFileSystems.warning(disk, type);
-    if (remote.isPresent()) {
-      return Finding.fail(check, remote.get());
+    Optional<String> unsafe = UnsafeFileSystems.warning(disk, type);
+    if (unsafe.isPresent()) {
+      return Finding.fail(check, unsafe.get());
     }
     String text = freeSpace(disk) + " Its file system is " + type + ".";
     Optional<String> inodes = Shortage.ofInodes(disk);
@@ -270,7 +269,7 @@ record HostChecks(Setup setup, Kernel kernel) {
       return Finding.fail(
           check, text + " A node needs " + (needed >> 20) + " MiB to serve. Free disk space.");
     }
-    return Set.of("tmpfs", "ramfs", "overlay").contains(type)
+    return type.equals("overlay")
         ? Finding.warn(
             check, text + " A restart can ERASE it. Move hotpair.dir to a disk or a volume.")
         : Finding.ok(check, text);

@@ -35,8 +35,8 @@ class NoticeMetricTest {
 
     assertEquals(
         List.of(
-            "hotpair_notice{cluster=\"hotpair\",code=\"CLOCK_SKEW\",process=\"node-0\"} 2.0",
-            "hotpair_notice{cluster=\"hotpair\",code=\"OTHER\",process=\"node-0\"} 1.0",
+            "hotpair_notice{cluster=\"hotpair\",code=\"CLOCK_SKEW\",process=\"node-0\",severity=\"warning\"} 2.0",
+            "hotpair_notice{cluster=\"hotpair\",code=\"OTHER\",process=\"node-0\",severity=\"warning\"} 1.0",
             "hotpair_process_notices{cluster=\"hotpair\",process=\"node-0\"} 3.0"),
         new String(metrics.text(), StandardCharsets.UTF_8)
             .lines()

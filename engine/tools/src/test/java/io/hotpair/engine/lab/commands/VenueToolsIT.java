@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.cli.CommandRun;
+import io.hotpair.engine.client.AsyncClient;
+import io.hotpair.engine.client.AsyncClientContext;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.exchange.ExchangeOrders;
@@ -29,12 +31,14 @@ import io.hotpair.engine.simulation.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -147,6 +151,9 @@ class VenueToolsIT {
   @ParameterizedTest
   @CsvSource({
     "check, GoodMigration, 0, from a snapshot after the switch +the same",
+    "check, AnnouncedVersion, 0, from a snapshot after the switch +the same",
+    "check, RandomAnnouncement, 1, in another environment +DIFFERENT",
+    "check, TimerByTimeZone, 1, in another environment +DIFFERENT",
     "check, ThrowingMigration, 1, switch from service version 1 to 2.*cannot migrate",
     "check, ForgottenMigration, 1, after the switch +DIFFERENT",
     "check, BrokenOldSnapshot, 1, before the switch +DIFFERENT",
@@ -185,6 +192,37 @@ class VenueToolsIT {
     assertContains(
         run(0, "load", Venues.Reading.class, operations((random, operation) -> 1)),
         "never reached: onQuery");
+  }
+
+  @Test
+  void shouldFenceATraderOnlyIfAsked() throws Exception {
+    String service = Venues.Counter.class.getName();
+    try (ProcessPair pair =
+        new ProcessPair(cluster(), Settings.defaults().with(Setting.SERVICE, service))) {
+      pair.startAll();
+      Path config = cluster().resolve("client.properties");
+      List<String> load =
+          List.of(
+              "load",
+              "--service=" + service,
+              "--count=100",
+              "--config=" + config,
+              operations(new Venues.Turns()));
+      assertEquals(0, CommandRun.of(load).exitCode());
+      assertEquals(0, CommandRun.of(load).exitCode(), "a load may follow another");
+
+      AsyncClientContext context = new AsyncClientContext().settings(Settings.load(config));
+      try (AsyncClient trader = AsyncClient.connect(context.sessionName("alice"))) {
+        trader.opened().join();
+
+        CommandRun.assertRefused(1, CommandRun.of(load), "the session name 'alice'", "--take-over");
+        trader.submit(new byte[8], Duration.ofMinutes(1)).join();
+
+        assertEquals(0, CommandRun.of(load, "--take-over").exitCode());
+        var fenced = trader.submit(new byte[8], Duration.ofMinutes(1));
+        assertThrows(CompletionException.class, fenced::join);
+      }
+    }
   }
 
   @ParameterizedTest

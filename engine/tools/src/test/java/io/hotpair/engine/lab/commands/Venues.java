@@ -5,6 +5,7 @@ import io.hotpair.engine.orderbook.sbe.MessageHeaderDecoder;
 import io.hotpair.engine.orderbook.sbe.OrderReportDecoder;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.OperationGenerator;
+import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.Sender;
 import io.hotpair.engine.service.ServiceContext;
@@ -13,6 +14,7 @@ import io.hotpair.engine.service.SnapshotOutput;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
+import java.util.TimeZone;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.agrona.DirectBuffer;
@@ -124,6 +126,52 @@ final class Venues {
     @Override
     public void onRulesVersion(int version) {
       count *= 100;
+    }
+  }
+
+  /** Version 2 announces itself, and starts a timer that adds to the count. */
+  static class AnnouncedVersion extends GoodMigration {
+    private Outputs outputs;
+
+    @Override
+    public void onStart(ServiceContext value) {
+      super.onStart(value);
+      outputs = value.outputs("events");
+    }
+
+    @Override
+    public void onRulesVersion(int version) {
+      outputs.buffer().putLong(0, announcement());
+      outputs.toStream(1, Long.BYTES);
+      context.scheduleTimer(1, context.timestampNs() + delayNs());
+    }
+
+    long announcement() {
+      return 2;
+    }
+
+    long delayNs() {
+      return 1;
+    }
+
+    @Override
+    public void onTimer(long id, long timestampNs) {
+      count += 1000;
+    }
+  }
+
+  /** Only a switch on existing state shows the fault. */
+  static final class RandomAnnouncement extends AnnouncedVersion {
+    @Override
+    long announcement() {
+      return count == 0 ? 2 : System.nanoTime();
+    }
+  }
+
+  static final class TimerByTimeZone extends AnnouncedVersion {
+    @Override
+    long delayNs() {
+      return count == 0 || TimeZone.getDefault().getRawOffset() < 0 ? 1 : 5_000_000;
     }
   }
 

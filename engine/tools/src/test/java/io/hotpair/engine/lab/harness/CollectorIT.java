@@ -25,7 +25,8 @@ class CollectorIT {
     "HOTPAIR_JAVA_OPTIONS, -XX:+UseZGC, true, ZGC",
     "JAVA_TOOL_OPTIONS, -XX:+UseG1GC, false, G1",
     "JDK_JAVA_OPTIONS, -XX:+UseParallelGC, false, PS",
-    "UNRELATED, -XX:+UseParallelGC, true, Copy"
+    "HOTPAIR_JAVA_OPTIONS, -XX:+UseSerialGC, true, Copy",
+    "UNRELATED, -XX:+UseParallelGC, true, Shenandoah"
   })
   void shouldGiveAChildTheCollectorThatTheEnvironmentSelects(
       String variable, String option, boolean isOnCommandLine, String collector) {

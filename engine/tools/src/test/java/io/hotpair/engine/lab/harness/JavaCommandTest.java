@@ -30,6 +30,8 @@ class JavaCommandTest {
     Files.createFile(home.resolve("java-options"));
     Files.createFile(Files.createDirectory(home.resolve("lib")).resolve("hotpair-tools-1.jar"));
     Files.writeString(home.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
+    Files.createSymbolicLink(
+        home.resolve("lib/server"), JavaCommand.JAVA_HOME.resolve("lib/server"));
     Path java = Files.createDirectory(home.resolve("bin")).resolve("java");
     assertTrue(
         Files.writeString(java, "#!/bin/sh\nprintf '%s\\n' \"$@\"\n").toFile().setExecutable(true));

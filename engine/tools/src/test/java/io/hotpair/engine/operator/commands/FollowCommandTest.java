@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
@@ -106,9 +107,10 @@ class FollowCommandTest implements StrictListener {
       assertTrue(TestFiles.text(early).startsWith("0".repeat(19)), "the start of an empty stream");
       trade(settings);
       assertTrue(replica.applied() > 0);
+      long epoch = replica.status().view().epoch();
 
       CommandRun resumed = follow(settings, "trades", "--count=1", "--position-file=" + early);
-      assertTrue(resumed.out().startsWith("1 e1 "), resumed.out());
+      assertTrue(resumed.out().startsWith("1 e" + epoch + " "), resumed.out());
 
       CommandRun first =
           follow(settings, "trades", "--from", "1", "--count", "1", "--position-file", position);
@@ -118,7 +120,9 @@ class FollowCommandTest implements StrictListener {
           first
               .out()
               .matches(
-                  "1 e1 20\\S+Z \\{\"output\":\"trade\",\"symbol\":3,\"price\":100,\"quantity\":2,"
+                  "1 e"
+                      + epoch
+                      + " 20\\S+Z \\{\"output\":\"trade\",\"symbol\":3,\"price\":100,\"quantity\":2,"
                       + "\"maker\":10,\"taker\":20,\"takerSide\":\"BUY\"}\n"),
           first.out());
       CommandRun next =
@@ -129,7 +133,7 @@ class FollowCommandTest implements StrictListener {
 
       CommandRun told =
           follow(settings, "--owner", Long.toString(OWNER), "--from", "2", "--count", "1");
-      assertTrue(told.out().startsWith("2 e1 "), told.out() + told.err());
+      assertTrue(told.out().startsWith("2 e" + epoch + " "), told.out() + told.err());
       assertTrue(told.out().contains("\"event\":\"FILLED\",\"symbol\":3,\"id\":11"), told.out());
 
       CommandRun other =
@@ -141,6 +145,28 @@ class FollowCommandTest implements StrictListener {
       assertRefused(1, follow(settings, "prices"), "The streams are [trades, book, executions]");
       assertRefused(
           1, follow(settings, "book", "--position-file", position), "holds a position for trades");
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldLeaveAnOwnerToTheSubscriberThatUsesIt() {
+    Settings settings = settings();
+    try (Watchdog _ = Watchdog.launch(settings);
+        Replica _ =
+            Replica.launch(
+                new ReplicaContext().settings(settings).serviceFactory(OrderBookService::new));
+        StreamFollower trader =
+            StreamFollower.follow(
+                new FollowerContext().settings(settings).owner(OWNER).listener(output -> {}))) {
+      Await.await("a response", trader::poll, trader::isConnected);
+
+      var run = CompletableFuture.supplyAsync(() -> follow(settings, "--owner=" + OWNER));
+      Await.await("the command's end", trader::poll, run::isDone);
+
+      assertRefused(1, run.join(), "another client has claimed owner " + OWNER);
+      trade(settings);
+      Await.await("the owner's outputs", trader::poll, () -> trader.number() >= 2);
     }
   }
 

@@ -192,15 +192,35 @@ class AlertRulesIT {
   void shouldAlertForTroublesOfTheHost() throws Exception {
     expect(running("free").withUnsynchronizedClock(), List.of("ClockUnsynchronized"));
     expect(running("deaf").withDroppedLogLines(), List.of("LogLinesDropped"));
-    Map.of(
+    assertEquals(expected, firingAfter(17));
+  }
+
+  @Test
+  void shouldAlertForEveryNoticeBySeverity() throws Exception {
+    // The rules for these read counters, which a stalled process shows too. Other tests cover them.
+    String byCounters =
+        "DISK_LOW|DISK_STALLED|NODE_STALLED|STANDBY_MISSING|WATCHDOG_UNREACHABLE|TASK_STALLED|SNAPSHOT_FAILED|RETENTION_FAILED|PREALLOCATION_FAILED";
+    Map<NoticeCode, String> ownRules =
+        Map.of(
             NoticeCode.CLOCK_SKEW, "ClocksDiffer",
             NoticeCode.CLUSTER_TIME_AHEAD, "TimeAhead",
             NoticeCode.FILES_DELETED, "FilesDeleted",
             NoticeCode.SHARED_MEMORY_DELETED, "FilesDeleted",
             NoticeCode.FILES_MISSING, "FilesMissing",
-            NoticeCode.INODES_LOW, "InodesLow")
-        .forEach(
-            (code, alert) -> expect(running(code.name()).withNoticeOnNodes(code), List.of(alert)));
+            NoticeCode.INODES_LOW, "InodesLow",
+            NoticeCode.LINK_STOPPED, "LinkStopped",
+            NoticeCode.INACTIVE_NODE_MISSING, "InactiveNodeMissing");
+    for (NoticeCode code : NoticeCode.values()) {
+      List<String> alerts =
+          switch (code.severity()) {
+            case CRITICAL -> List.of(ownRules.getOrDefault(code, "CriticalNotice"));
+            case WARNING -> List.of(ownRules.getOrDefault(code, "Notice"));
+            case INFO -> List.of();
+          };
+      if (!code.name().matches(byCounters)) {
+        expect(running(code.name()).withNoticeOnNodes(code), alerts);
+      }
+    }
     assertEquals(expected, firingAfter(17));
   }
 

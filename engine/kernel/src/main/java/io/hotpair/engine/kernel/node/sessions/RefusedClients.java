@@ -13,8 +13,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Notifies clients that their request for a session is refused. Each notification needs its own
- * channel, so only a few notifications are in progress at a time. A new refusal evicts the oldest
- * one, and the evicted client repeats its request. Runs on the apply thread.
+ * channel, so only some notifications are in progress at a time. The other clients repeat their
+ * requests. Runs on the apply thread.
  */
 final class RefusedClients {
 
@@ -24,6 +24,9 @@ final class RefusedClients {
    */
   private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
 
+  /** In a crowd, refusals would otherwise evict each other before any channel has connected. */
+  private static final long PROTECTED_NS = TimeUnit.SECONDS.toNanos(5);
+
   private static final String LIMIT_REACHED =
       "the cluster has reached its session limit (hotpair.clients.max). Close unused clients";
 
@@ -32,10 +35,9 @@ final class RefusedClients {
   private final NanoClock clock;
   private final Refusal[] refusals;
   private final Limit capacity;
-  private int next;
   private int count;
 
-  private record Refusal(long sessionId, long untilNs, AnswerChannel channel, UnsafeBuffer why) {
+  private record Refusal(long sessionId, long sinceNs, AnswerChannel channel, UnsafeBuffer why) {
     /** Tries to send the refusal. Returns true if no further attempt is needed. */
     boolean trySend() {
       Result result = channel.send(Status.SESSION_REFUSED, sessionId, 0, 0, why, 0, why.capacity());
@@ -63,28 +65,46 @@ final class RefusedClients {
         return;
       }
     }
-    if (refusals[next] != null) {
-      capacity.onReached();
-      done(next);
+    int index = makeRoom();
+    if (index < 0) {
+      return;
     }
-    long untilNs = clock.nanoTime() + TIMEOUT_NS;
     AnswerChannel channel = opener.open(responseStreamId, responseChannel);
     String reason =
         cause == RefusalCause.SESSION_LIMIT
             ? LIMIT_REACHED
             : "the primary cannot accept another client: " + shortage;
     UnsafeBuffer why = new UnsafeBuffer(reason.getBytes(StandardCharsets.UTF_8));
-    refusals[next] = new Refusal(sessionId, untilNs, channel, why);
+    refusals[index] = new Refusal(sessionId, clock.nanoTime(), channel, why);
     count++;
-    assert count <= refusals.length : "a new refusal evicts the oldest";
-    next = (next + 1) % refusals.length;
+    if (refusals[index].trySend()) { // sessions that share streams need not wait for a connection
+      done(index);
+    }
+  }
+
+  /** Returns the index of a free place, or -1 if all refusals are recent. */
+  private int makeRoom() {
+    int oldest = 0;
+    for (int i = 0; i < refusals.length; i++) {
+      if (refusals[i] == null) {
+        return i;
+      }
+      oldest = refusals[i].sinceNs() - refusals[oldest].sinceNs() < 0 ? i : oldest;
+    }
+    capacity.onReached();
+    if (clock.nanoTime() - refusals[oldest].sinceNs() < PROTECTED_NS) {
+      return -1;
+    }
+    done(oldest);
+    return oldest;
   }
 
   /** Sends the refusals whose channels have connected, and discards expired ones. */
   void poll() {
     for (int i = 0; i < refusals.length && count > 0; i++) {
       Refusal refusal = refusals[i];
-      if (refusal != null && (refusal.trySend() || clock.nanoTime() - refusal.untilNs() > 0)) {
+      if (refusal != null
+          && (refusal.trySend() || clock.nanoTime() - refusal.sinceNs() > TIMEOUT_NS)) {
         done(i);
       }
     }

@@ -9,7 +9,9 @@ import io.hotpair.engine.kernel.node.ports.HostConditions;
 import io.hotpair.engine.kernel.node.ring.RefusalCause;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +38,24 @@ class RefusedClientsTest {
     nowNs = SECONDS.toNanos(60);
     refused.poll();
     assertEquals(List.of("closed"), events);
+  }
+
+  @Test
+  void shouldReachEveryClientOfACrowd() {
+    RefusedClients refused = withChannelsThatConnectAfter(SECONDS.toNanos(1));
+    Set<String> told = new HashSet<>();
+    for (int second = 0; second < 40; second++) {
+      nowNs = SECONDS.toNanos(second);
+      for (int id = 1025; id <= 3000; id++) {
+        if (!told.contains("SESSION_REFUSED " + id)) {
+          refused.refuse(id, RefusalCause.SESSION_LIMIT, 1, "");
+        }
+      }
+      refused.poll();
+      told.addAll(events);
+    }
+    told.remove("closed");
+    assertEquals(3000 - 1024, told.size());
   }
 
   private RefusedClients withChannelsThatConnectAfter(long delayNs) {

@@ -5,6 +5,7 @@ import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.internal.host.Host;
+import io.hotpair.engine.internal.warmup.SenderClients.TakenName;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -33,6 +34,7 @@ public final class LoadRunner extends OpenLoop implements Runnable {
   private final LoadObserver observer;
   private final QueryCounts queries = new QueryCounts();
   private Supplier<List<HotpairClient>> clients = List::of;
+  private TakenName takenName = TakenName.YIELD;
   private volatile long sessionId;
   private volatile Throwable failure;
   private volatile boolean isDone;
@@ -53,6 +55,11 @@ public final class LoadRunner extends OpenLoop implements Runnable {
     this.planner = planner;
     this.source = source;
     this.observer = observer;
+  }
+
+  /** Lets the senders fence other programs. Call this before {@link #run}. */
+  public void takeOverNames() {
+    takenName = TakenName.TAKE_OVER;
   }
 
   /**
@@ -83,7 +90,7 @@ public final class LoadRunner extends OpenLoop implements Runnable {
       return target;
     }
     SendersTarget target =
-        new SendersTarget(settings, source, sink, observer, queries, this::isStopping);
+        new SendersTarget(settings, source, takenName, sink, observer, queries, this::isStopping);
     clients = target::clients;
     return target;
   }

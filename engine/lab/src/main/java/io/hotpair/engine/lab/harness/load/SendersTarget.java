@@ -35,6 +35,7 @@ final class SendersTarget implements LoadTarget, SenderClients.Listener {
   SendersTarget(
       Settings settings,
       OperationSource source,
+      SenderClients.TakenName takenName,
       AnswerSink sink,
       LoadObserver observer,
       QueryCounts queries,
@@ -47,6 +48,7 @@ final class SendersTarget implements LoadTarget, SenderClients.Listener {
         new SenderClients(
             settings,
             source.isOrderStrict(),
+            takenName,
             this,
             error -> System.err.println("hotpair client: " + error.getMessage()));
     try {

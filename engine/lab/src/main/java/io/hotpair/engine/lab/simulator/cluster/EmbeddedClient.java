@@ -243,6 +243,11 @@ final class EmbeddedClient {
     }
 
     @Override
+    public void onSkipped(long clientSequence) {
+      onDropped(clientSequence);
+    }
+
+    @Override
     public void onUnknown(long clientSequence) {
       settle(clientSequence);
     }

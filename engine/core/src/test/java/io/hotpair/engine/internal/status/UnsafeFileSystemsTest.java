@@ -4,15 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.events.Notice;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class NetworkFileSystemsTest {
+class UnsafeFileSystemsTest {
   private static List<Notice> noticesFor(String type) {
     Notices notices = new Notices();
-    NetworkFileSystems.warn(Path.of("/data/node"), type, notices);
+    UnsafeFileSystems.warn(Path.of("/data/node"), type, notices);
     notices.tell(System.nanoTime());
     return notices.current();
   }
@@ -26,8 +27,14 @@ class NetworkFileSystemsTest {
   }
 
   @Test
+  void shouldReportADirectoryInMemory() {
+    assertEquals(NoticeCode.MEMORY_FILE_SYSTEM, noticesFor("tmpfs").get(0).code());
+    assertEquals(NoticeCode.MEMORY_FILE_SYSTEM, noticesFor("ramfs").get(0).code());
+  }
+
+  @Test
   void shouldAcceptLocalFileSystems() {
-    for (String type : List.of("ext4", "xfs", "zfs", "overlay", "tmpfs", "fuse.fuse-overlayfs")) {
+    for (String type : List.of("ext4", "xfs", "zfs", "overlay", "fuse.fuse-overlayfs")) {
       assertEquals(List.of(), noticesFor(type), type);
     }
   }

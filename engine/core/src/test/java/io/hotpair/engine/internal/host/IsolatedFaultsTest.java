@@ -1,16 +1,14 @@
 package io.hotpair.engine.internal.host;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.events.EventLog;
 import java.nio.file.Path;
-import org.agrona.concurrent.Agent;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class IsolatedAgentTest {
+class IsolatedFaultsTest {
   /** Describing this error fails, as it does while the heap is full. */
   private static final class Indescribable extends OutOfMemoryError {
     private final Error full;
@@ -27,27 +25,6 @@ class IsolatedAgentTest {
     @Override
     public StackTraceElement[] getStackTrace() {
       throw full;
-    }
-  }
-
-  @ParameterizedTest
-  @MethodSource("io.hotpair.testing.FullHeap#errors")
-  void shouldContinueIfEvenTheReportRunsOutOfMemory(Error full, @TempDir Path directory)
-      throws Exception {
-    Agent task =
-        new Agent() {
-          @Override
-          public int doWork() {
-            throw new Indescribable(full);
-          }
-
-          @Override
-          public String roleName() {
-            return "task";
-          }
-        };
-    try (EventLog log = EventLog.open(directory.resolve("events.jsonl"), "node-0")) {
-      assertEquals(0, new IsolatedAgent(task, new IsolatedFaults(log)).doWork());
     }
   }
 

@@ -8,13 +8,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 
-/** Warns if a journal or register is on a network file system. */
-public final class NetworkFileSystems {
+/** Warns if a journal or register is on a file system that can lose it. */
+public final class UnsafeFileSystems {
   /**
    * The types of network file systems, as named in /proc/mounts. A local file system on a network
    * block device is safe, and is not listed.
    */
-  private static final Set<String> TYPES =
+  private static final Set<String> NETWORK =
       Set.of(
           "nfs",
           "nfs4",
@@ -37,9 +37,11 @@ public final class NetworkFileSystems {
           "fuse.juicefs",
           "fuse.rclone");
 
-  private NetworkFileSystems() {}
+  private static final Set<String> MEMORY = Set.of("tmpfs", "ramfs");
 
-  /** Raises a notice if the directory, which must exist, is on a network file system. */
+  private UnsafeFileSystems() {}
+
+  /** Raises a notice if the directory, which must exist, is on such a file system. */
   static void warn(Path directory, Notices notices) {
     try {
       warn(directory, Files.getFileStore(directory).type(), notices);
@@ -49,13 +51,14 @@ public final class NetworkFileSystems {
   }
 
   static void warn(Path directory, String type, Notices notices) {
-    warning(directory, type)
-        .ifPresent(text -> notices.raise(NoticeCode.NETWORK_FILE_SYSTEM, "fileSystem", text));
+    NoticeCode code =
+        MEMORY.contains(type) ? NoticeCode.MEMORY_FILE_SYSTEM : NoticeCode.NETWORK_FILE_SYSTEM;
+    warning(directory, type).ifPresent(text -> notices.raise(code, "fileSystem", text));
   }
 
   /** Returns the warning for a directory on a file system of the given type, if there is one. */
   public static Optional<String> warning(Path directory, String type) {
-    if (TYPES.contains(type)) {
+    if (NETWORK.contains(type)) {
       return Optional.of(
           directory
               + " is on a network file system ("
@@ -64,6 +67,13 @@ public final class NetworkFileSystems {
               + " are not reliable there, and an outage of the file server stalls every process"
               + " that uses it. Stop this process and move hotpair.dir to a local disk or a block"
               + " volume.");
+    }
+    if (MEMORY.contains(type)) {
+      return Optional.of(
+          directory
+              + " is in memory ("
+              + type
+              + "). A reboot ERASES it, so committed operations can be LOST. Stop this process and move hotpair.dir to a local disk or a block volume.");
     }
     return Optional.empty();
   }

@@ -1,0 +1,2 @@
+/** Keeps periodic tasks running when one of their cycles fails. */
+package io.hotpair.transport.task;
