@@ -83,14 +83,15 @@ public final class BackgroundTask implements Agent {
 
   @Override
   public int doWork() {
-    if (lastError != null && clock.nanoTime() - resumeNs < 0) {
-      return 0;
+    if (lastError != null) {
+      if (clock.nanoTime() - resumeNs < 0) {
+        return 0;
+      }
+      tryToReport(lastError);
+      lastError = null;
     }
-    Throwable earlier = lastError;
-    lastError = null;
-    int work = 0;
     try {
-      work = agent.doWork();
+      return agent.doWork();
     } catch (Throwable e) {
       if (e instanceof AgentTerminationException
           || e instanceof InterruptedException
@@ -99,17 +100,12 @@ public final class BackgroundTask implements Agent {
       }
       if (e instanceof Error) {
         lastError = e;
+        resumeNs = Math.ceilDiv(clock.nanoTime() + LEAST_REST_NS, ROUND_NS) * ROUND_NS;
       } else {
         tryToReport(e);
       }
+      return 0;
     }
-    if (earlier != null) {
-      tryToReport(earlier);
-    }
-    if (lastError != null) {
-      resumeNs = Math.ceilDiv(clock.nanoTime() + LEAST_REST_NS, ROUND_NS) * ROUND_NS;
-    }
-    return work;
   }
 
   private void tryToReport(Throwable failure) {

@@ -55,7 +55,7 @@ class BackgroundTaskTest implements Agent {
     failure = null;
     runUntil(10);
 
-    assertEquals(List.of("run 0", "run 4", "run 8", "report heap", "run 9"), events);
+    assertEquals(List.of("run 0", "run 4", "report heap", "run 8", "run 9"), events);
   }
 
   @Test
@@ -64,7 +64,7 @@ class BackgroundTaskTest implements Agent {
     failure = new StackOverflowError("stack");
     runUntil(9);
 
-    assertEquals(List.of("run 3", "run 8", "report stack"), events);
+    assertEquals(List.of("run 3", "report stack", "run 8"), events);
   }
 
   @Test

@@ -79,7 +79,13 @@ final class Request {
   }
 
   private void settle(Completer completer, Response response, RequestException failure) {
-    onSettled.accept(failure == null || failure instanceof ResponseUnavailableException);
+    // A skipped operation has used its client sequence too, and a repeat would stop the cluster
+    // again.
+    onSettled.accept(
+        failure == null
+            || failure instanceof ResponseUnavailableException
+            || (failure instanceof NotAppliedException unapplied
+                && unapplied.reason() == NotAppliedException.Reason.SKIPPED));
     if (lateOutcome == null) {
       completer.completeAdmitted(future, response, reported(failure));
     } else {

@@ -116,16 +116,16 @@ final class RequestIds {
       request.fail(completer, OutcomeUnknownException.forgotten(request.id, forgottenUpTo));
     } else {
       unsettled.add(request.id);
-      request.onSettled = isApplied -> onSettled(request, isApplied);
+      request.onSettled = isSequenced -> onSettled(request, isSequenced);
       operations.add(request);
     }
     return true;
   }
 
   /** A named session reports a final "unknown" only when it stops, so no repeat follows one. */
-  private void onSettled(Request request, boolean isApplied) {
+  private void onSettled(Request request, boolean isSequenced) {
     unsettled.remove(request.id);
-    if (isApplied) {
+    if (isSequenced) {
       boolean isDated = !request.firstAttempt.equals(Instant.MIN);
       applied.put(
           request.id,

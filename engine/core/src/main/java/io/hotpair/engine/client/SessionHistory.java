@@ -83,7 +83,7 @@ final class SessionHistory {
       List<Response> responses = List.copyOf(cached.values());
       inherited = new SessionInfo(first.generation(), first.lastApplied(), responses);
       lastForgotten = first.lastApplied();
-      while (cached.containsKey(lastForgotten) || skipped.contains(lastForgotten)) {
+      while (cached.containsKey(lastForgotten)) {
         lastForgotten--;
       }
     }
@@ -104,8 +104,8 @@ final class SessionHistory {
   }
 
   /**
-   * Returns the last operation of an earlier process that was applied, and whose response is not
-   * {@link #inherited}, or 0.
+   * Returns the last operation of an earlier process that was applied or skipped, and whose
+   * response is not {@link #inherited}, or 0.
    */
   long lastForgotten() {
     return lastForgotten;

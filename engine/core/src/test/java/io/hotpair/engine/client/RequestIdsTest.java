@@ -152,6 +152,9 @@ class RequestIdsTest {
 
     assertNotApplied(Reason.SKIPPED, skipped);
     assertNotApplied(Reason.SKIPPED, client.outcome(10, 1, LONG));
+    assertNotApplied(Reason.SKIPPED, submit("a"));
+    submit("b");
+    awaitOffered("1 a:", "2 b:");
   }
 
   private static long generationAt(Instant time) {

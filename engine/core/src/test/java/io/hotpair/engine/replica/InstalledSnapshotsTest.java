@@ -57,6 +57,7 @@ class InstalledSnapshotsTest {
     return settings
         .with(Setting.JOURNAL_SEGMENT_RECORDS, SEGMENT_RECORDS)
         .with(Setting.RETENTION_HOLD_RECORDS, 0)
+        .with(Setting.SNAPSHOT_COMPARE, false) // without a factory, nothing could be compared
         .with(Setting.SNAPSHOT_KEEP, 2);
   }
 

@@ -8,6 +8,7 @@ import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
+import io.hotpair.testing.Await;
 import io.hotpair.testing.StrictListener;
 import io.hotpair.transport.channel.Topology;
 import java.nio.file.Path;
@@ -128,7 +129,14 @@ class ObserverTest implements StrictListener {
 
       await("clients wake the primary", client::poll, () -> selectors.applyAsLong(primary) == 1);
       await("clients wake no standby", client::poll, () -> selectors.applyAsLong(1 - primary) == 2);
-      await("clients wake the observer", client::poll, () -> selectors.applyAsLong(OBSERVER) == 1);
+      Await.BUSY.until(
+          () ->
+              "clients wake the observer: "
+                  + selectors.applyAsLong(OBSERVER)
+                  + " selectors, of which ingress "
+                  + WatchedPorts.selectorsOf(ports.ingressPort(OBSERVER)),
+          client::poll,
+          () -> selectors.applyAsLong(OBSERVER) == 1);
     }
   }
 

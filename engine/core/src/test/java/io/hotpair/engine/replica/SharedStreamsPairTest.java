@@ -141,6 +141,11 @@ class SharedStreamsPairTest {
     }
 
     @Override
+    public void onQueryRefused(long query, String reason) {
+      // A query only serves to send a batch.
+    }
+
+    @Override
     public void onFenced(long lastApplied, String reason) {
       end = "fenced";
     }

@@ -230,10 +230,13 @@ public final class ReplicaThreads implements AutoCloseable {
     startIsolatedOnActivity(journal.pageToucher(), PAGES_IDLE_NS);
   }
 
-  /** Call this before {@link #startDuties}, so that commits go on until the duty threads end. */
+  /**
+   * Call this before {@link #startDuties}, so that commits go on until the duty threads end. Any
+   * failure stops the replica, because Linux reports a lost write only once.
+   */
   public void startFsyncs(FsyncAgents agents) {
     fsyncs = agents.all();
-    fsyncs.forEach(agent -> start(agent, faults.essential(agent)));
+    fsyncs.forEach(agent -> start(agent, agent));
   }
 
   private void start(IdleStrategy idle, Agent agent) {

@@ -153,7 +153,8 @@ public final class CheckedServiceFactory implements Supplier<ReplicatedService> 
     ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
     long before = threads.getCurrentThreadAllocatedBytes();
     ReplicatedService service = get();
-    initialBytes = threads.getCurrentThreadAllocatedBytes() - before;
+    long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+    initialBytes = Math.min(allocated, JvmHeap.INSTANCE.usedBytes()); // the rest was garbage
     return service;
   }
 

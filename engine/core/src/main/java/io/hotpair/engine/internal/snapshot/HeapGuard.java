@@ -35,8 +35,11 @@ public final class HeapGuard {
 
   private final Heap heap;
   private final HeapEstimate estimate;
-  private final long initialBytes;
+  private final long retainedAtStart;
   private final long reserveBytes;
+
+  /** The heap size of an empty instance. At first this includes its constructor's garbage. */
+  private long initialBytes;
 
   /** The heap that is not state. At first this includes the launch's garbage. */
   private long baselineBytes;
@@ -68,6 +71,7 @@ public final class HeapGuard {
     this.heap = heap;
     estimate = new HeapEstimate(heap);
     this.initialBytes = initialBytes;
+    retainedAtStart = heap.retainedBytes();
     baselineBytes = heap.usedBytes();
     reserveBytes = Math.min(heap.maxBytes() / RESERVE_FRACTION, MAX_RESERVE_BYTES);
   }
@@ -79,7 +83,8 @@ public final class HeapGuard {
    * @throws SnapshotException if the instance is not expected to fit.
    */
   void requireRoom(long snapshotBytes) {
-    long retained = Math.max(initialBytes, liveBytes(snapshotBytes));
+    long live = liveBytes(snapshotBytes);
+    long retained = Math.max(initialBytes, live);
     long growth = Math.max(0, retained - baselineBytes);
     if (snapshotBytes > 0) { // the rest belongs to the embedding application
       growth = Math.min(growth, HeapEstimate.MAX_EXPANSION * snapshotBytes);
@@ -95,8 +100,9 @@ public final class HeapGuard {
   /** Returns the estimate, or 0 while it includes a dropped instance. */
   private long liveBytes(long snapshotBytes) {
     long measured = heap.retainedBytes();
-    if (measured > 0) {
+    if (measured != retainedAtStart) { // this collection has seen the serving instance
       baselineBytes = Math.min(baselineBytes, measured);
+      initialBytes = Math.min(initialBytes, measured);
     }
     return measured == staleBytes ? 0 : estimate.bytes(snapshotBytes);
   }

@@ -48,6 +48,7 @@ public final class SnapshotManager {
   private Throwable unreported;
 
   private Purpose unreportedPurpose;
+  private boolean isFailing;
 
   private enum Purpose {
     /** The snapshot only speeds up the next start. */
@@ -139,6 +140,11 @@ public final class SnapshotManager {
     return interval.isOverdue();
   }
 
+  /** Returns whether the last attempt at a snapshot has failed. */
+  public boolean isFailing() {
+    return isFailing;
+  }
+
   /** Makes the next {@link #work} look for files to delete, if a proof allows that. */
   public void requestCleanup() {
     policy.requestCleanup();
@@ -222,6 +228,7 @@ public final class SnapshotManager {
   }
 
   private void finish(Purpose reached) {
+    isFailing = false;
     policy.onGoalReached();
     running = null;
     policy.requestCleanup();
@@ -247,6 +254,7 @@ public final class SnapshotManager {
     } else {
       events.onNotTaken(snapshotter.goal, why);
     }
+    isFailing = true;
     policy.onNotTaken();
     if (failed == Purpose.REQUESTED) {
       request.refuse(why);

@@ -25,7 +25,7 @@ public final class HeapProbe {
 
   private boolean isLow;
 
-  /** {@code snapshotBytes} returns the newest snapshot's length, or 0. */
+  /** {@code snapshotBytes} returns the length of a recent snapshot, or 0 if there is none. */
   public static HeapProbe ofThisJvm(Notices notices, LongSupplier snapshotBytes) {
     HeapEstimate estimate = new HeapEstimate(JvmHeap.INSTANCE);
     return new HeapProbe(notices, () -> shareInUse(estimate, snapshotBytes.getAsLong()));

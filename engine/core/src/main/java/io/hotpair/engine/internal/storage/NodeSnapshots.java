@@ -67,6 +67,7 @@ public final class NodeSnapshots implements AutoCloseable {
   private BooleanSupplier isReplayUnconfirmed = () -> false;
 
   private volatile Snapshotter snapshotter;
+  private volatile boolean isOverdue = true;
   private final AtomicLong installed = new AtomicLong();
   private long nextNs;
 
@@ -179,9 +180,9 @@ public final class NodeSnapshots implements AutoCloseable {
     return store.newest().sequence();
   }
 
-  /** Returns the length of the newest snapshot, or 0 if there is none. Thread-safe. */
-  public long newestLength() {
-    return store.newest().length();
+  /** Returns the newest snapshot's length, or 0 if the state may have outgrown it. Thread-safe. */
+  public long currentLength() {
+    return isOverdue ? 0 : store.newest().length();
   }
 
   /**
@@ -298,6 +299,7 @@ public final class NodeSnapshots implements AutoCloseable {
       keeper.requestCleanup();
     }
     work += keeper.work();
+    isOverdue = keeper.isOverdue() || keeper.isFailing();
     nextNs = clock.nanoTime() + (work > 0 || keeper.isAwaitingDigest() ? 0 : INTERVAL_NS);
     return work;
   }

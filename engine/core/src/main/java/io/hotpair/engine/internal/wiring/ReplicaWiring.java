@@ -385,7 +385,7 @@ public final class ReplicaWiring {
       LinkTasks links = new LinkTasks(node.links(), settings.directory, log);
       threads.repeat("hotpair-links", links::doWork, ReplicaThreads.UPKEEP_IDLE_NS);
     }
-    HeapProbe heap = HeapProbe.ofThisJvm(log.notices(), snapshots::newestLength);
+    HeapProbe heap = HeapProbe.ofThisJvm(log.notices(), snapshots::currentLength);
     threads.repeatIsolatedOnActivity(
         "hotpair-upkeep",
         () -> {

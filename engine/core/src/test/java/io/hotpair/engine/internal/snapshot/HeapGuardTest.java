@@ -58,6 +58,13 @@ class HeapGuardTest {
   }
 
   @Test
+  void shouldForgetAConstructorsGarbageAfterACollection() {
+    HeapGuard wasteful = new HeapGuard(heap, 100 * MIB);
+    retained = 12 * MIB;
+    assertDoesNotThrow(() -> wasteful.requireRoom(100));
+  }
+
+  @Test
   void shouldCountAllGrowthAsStateBeforeAThirdInstance() {
     old = 70 * MIB;
     assertTrue(guard.hasRoomForThird(0));

@@ -39,6 +39,7 @@ class SoftHeapLimitTest {
 
     public static void main(String[] arguments) {
       SoftHeapLimit.follow();
+      Await.COMMANDS.until("the least limit", () -> limitBytes() == 256 * MIB);
       byte[][] state = new byte[200 << 10][1000];
       Await.COMMANDS.until(() -> "a higher limit", System::gc, () -> limitBytes() >= 600 * MIB);
       System.out.println(limitBytes() / MIB);

@@ -30,6 +30,9 @@ public final class ReplayCheck {
   /** The record at which an earlier launch of this build has differed, or 0. */
   private long differedAt;
 
+  /** Whether this launch has started beyond that record, from a snapshot of the primary. */
+  private volatile boolean hasEscaped;
+
   /** The record of the next stored digest. It stays at a digest that differs. */
   private volatile long next = NEVER;
 
@@ -54,6 +57,7 @@ public final class ReplayCheck {
     last = lastInJournal(NEVER);
     matchedTo = applied;
     this.differedAt = differedAt;
+    hasEscaped = differedAt != 0 && applied >= differedAt;
     advancePast(applied);
   }
 
@@ -89,6 +93,17 @@ public final class ReplayCheck {
     advancePast(sequence);
   }
 
+  /**
+   * Stops a build that has differed, and that an earlier launch has moved beyond its comparison.
+   *
+   * @throws ReplayMismatchException in that case (S10)
+   */
+  void requireComparable() {
+    if (hasEscaped) {
+      throw ReplayMismatchException.ofEarlierLaunch(differedAt - 1, differedAt);
+    }
+  }
+
   private void advancePast(long sequence) {
     while (index < stored.size() && stored.get(index).sequence() <= sequence) {
       index++;
@@ -117,7 +132,6 @@ public final class ReplayCheck {
       if (own.epoch() == epoch && own.history() == history) {
         long replayed = state.digest();
         if (replayed != own.digest()) {
-
           throw new ReplayMismatchException(matchedTo, sequence, own.digest(), replayed);
         }
         matchedTo = sequence;
@@ -128,7 +142,7 @@ public final class ReplayCheck {
 
   /** Returns whether the replay has not been confirmed yet, or has differed. Thread-safe. */
   public boolean isPending() {
-    return next <= last;
+    return hasEscaped || next <= last;
   }
 
   /** Returns the last record whose outputs may replace logged ones. */

@@ -77,9 +77,6 @@ final class RefusedClients {
     UnsafeBuffer why = new UnsafeBuffer(reason.getBytes(StandardCharsets.UTF_8));
     refusals[index] = new Refusal(sessionId, clock.nanoTime(), channel, why);
     count++;
-    if (refusals[index].trySend()) { // sessions that share streams need not wait for a connection
-      done(index);
-    }
   }
 
   /** Returns the index of a free place, or -1 if all refusals are recent. */

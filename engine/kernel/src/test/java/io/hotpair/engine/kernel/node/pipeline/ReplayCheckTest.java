@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.node.pipeline;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.StoredDigest;
 import io.hotpair.engine.kernel.node.LogRig;
@@ -55,5 +56,18 @@ class ReplayCheckTest {
     assertEquals(
         10, assertThrows(ReplayMismatchException.class, () -> check.onRestored(9, 100)).sequence());
     check.onRestored(10, 100);
+  }
+
+  @Test
+  void shouldNotLetTheNextLaunchStartFromThatSnapshot() {
+    ReplicatedState state =
+        new ReplicatedState(new ScriptedService(), Silent.of(AnswerOutput.class), 16);
+    ReplayCheck check = new ReplayCheck(state, Silent.of(Journal.class));
+
+    check.expect(List.of(), 10, 100);
+
+    assertTrue(check.isPending());
+    assertEquals(
+        10, assertThrows(ReplayMismatchException.class, check::requireComparable).sequence());
   }
 }
