@@ -129,7 +129,7 @@ class ObserverTest implements StrictListener {
 
       await("clients wake the primary", client::poll, () -> selectors.applyAsLong(primary) == 1);
       await("clients wake no standby", client::poll, () -> selectors.applyAsLong(1 - primary) == 2);
-      Await.BUSY.until(
+      Await.THREADS.until(
           () ->
               "clients wake the observer: "
                   + selectors.applyAsLong(OBSERVER)
