@@ -14,6 +14,10 @@
   <artifactId>positions</artifactId>
   <version>1</version>
 
+  <properties>
+    <java.version>25</java.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hotpair</groupId>

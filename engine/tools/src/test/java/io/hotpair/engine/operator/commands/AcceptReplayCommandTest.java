@@ -70,6 +70,7 @@ class AcceptReplayCommandTest {
       assertRefused(1, CommandRun.of(command), "no node has stopped at a mismatch");
 
       awaitCommand(pair, second);
+      Files.move(pair.journal(second), directory.resolve("aside"));
       pair.start(second);
       await("a hot standby", pair::isWhole);
       assertEquals(600, SummingService.add(pair.replica(first)));

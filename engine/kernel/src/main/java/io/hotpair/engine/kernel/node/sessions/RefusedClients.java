@@ -24,8 +24,11 @@ final class RefusedClients {
    */
   private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
 
-  /** In a crowd, refusals would otherwise evict each other before any channel has connected. */
-  private static final long PROTECTED_NS = TimeUnit.SECONDS.toNanos(5);
+  /**
+   * A refusal keeps its place for this long times the number of places. In a crowd, refusals would
+   * otherwise evict each other before any channel has connected.
+   */
+  private static final long EVICTION_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private static final String LIMIT_REACHED =
       "the cluster has reached its session limit (hotpair.clients.max). Close unused clients";
@@ -89,7 +92,7 @@ final class RefusedClients {
       oldest = refusals[i].sinceNs() - refusals[oldest].sinceNs() < 0 ? i : oldest;
     }
     capacity.onReached();
-    if (clock.nanoTime() - refusals[oldest].sinceNs() < PROTECTED_NS) {
+    if (clock.nanoTime() - refusals[oldest].sinceNs() < EVICTION_NS * refusals.length) {
       return -1;
     }
     done(oldest);
