@@ -54,9 +54,10 @@ final class FsyncAgent implements Agent, IdleStrategy {
 
   @Override
   public int doWork() {
-    failure.check();
     isRequested = false;
-    fsync.run();
+    if (!failure.hasFailed()) { // an exception to end this thread might not fit into the heap
+      fsync.run();
+    }
     return 0;
   }
 
