@@ -79,7 +79,7 @@ groups:
       - alert: HotpairCriticalNotice
         expr: >-
           hotpair_notice{severity="critical",
-            code!~"CLUSTER_TIME_AHEAD|DISK_LOW|DISK_STALLED|FILES_MISSING|LINK_STOPPED|NODE_STALLED|STANDBY_MISSING|WATCHDOG_UNREACHABLE"}
+            code!~"DISK_LOW|DISK_STALLED|FILES_MISSING|LINK_STOPPED|NODE_STALLED|STANDBY_MISSING|WATCHDOG_UNREACHABLE"}
         for: 30s
         labels: {severity: page}
         annotations:
@@ -89,7 +89,7 @@ groups:
       - alert: HotpairNotice
         expr: >-
           hotpair_notice{severity="warning",
-            code!~"CLOCK_SKEW|FILES_DELETED|INACTIVE_NODE_MISSING|INODES_LOW|PREALLOCATION_FAILED|RETENTION_FAILED|SHARED_MEMORY_DELETED|SNAPSHOT_FAILED|TASK_STALLED"}
+            code!~"CLOCK_SKEW|CLUSTER_TIME_AHEAD|FILES_DELETED|INACTIVE_NODE_MISSING|INODES_LOW|PREALLOCATION_FAILED|RETENTION_FAILED|SHARED_MEMORY_DELETED|SNAPSHOT_FAILED|TASK_STALLED"}
         for: 5m
         labels: {severity: ticket}
         annotations:
