@@ -84,13 +84,14 @@ final class DriverKeys implements AutoCloseable {
     return unheard.latest();
   }
 
-  /** No failure ends this loop, because a revoked key would then stay valid. */
+  /** Only {@link #close} ends this loop, because a revoked key would otherwise stay valid. */
   private void read() {
     Runnable task = BackgroundTask.retried(this::readOnce, TaskFailedEvent.reportTo(events, NAME));
-    for (LockSupport.parkNanos(READ_INTERVAL_NS);
-        !isClosed;
-        LockSupport.parkNanos(READ_INTERVAL_NS)) {
+    LockSupport.parkNanos(READ_INTERVAL_NS);
+    while (!isClosed) {
+      Thread.interrupted(); // the flag would make this loop spin, and close the key file's channel
       task.run();
+      LockSupport.parkNanos(READ_INTERVAL_NS);
     }
   }
 

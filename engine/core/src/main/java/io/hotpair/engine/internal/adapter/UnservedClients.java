@@ -21,8 +21,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class UnservedClients implements AutoCloseable {
   /**
-   * How many clients are told at the same time why this node never serves them. Each takes a stream
-   * that a served client could use.
+   * The maximum number of rejected clients that receive their reason at the same time. Each of them
+   * needs a stream that a served client could use.
    */
   private static final int MAX_REJECTED = 16;
 

@@ -52,21 +52,11 @@ class QueryHandlerTest {
   void shouldNotRunAFailedQueryAgainForARepeat() {
     int[] runs = {0};
     NoSnapshots service =
-        new NoSnapshots() {
-          @Override
-          public int onOperation(Operation operation, MutableDirectBuffer answer) {
-            return 0;
+        onEachQuery(() -> {
+          if (++runs[0] != 2) {
+            throw new OutOfMemoryError();
           }
-
-          @Override
-          public int onQuery(
-              DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
-            if (++runs[0] != 2) {
-              throw new OutOfMemoryError();
-            }
-            return 0;
-          }
-        };
+        });
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.open(5);
       for (long number : new long[] {1, 1, 2, 4, 3, 1, 3, 4, 300, 4}) {
@@ -81,20 +71,7 @@ class QueryHandlerTest {
   @Test
   void shouldNotRunASlowQueryAgainForTheRepeatsThatWaitedBehindIt() {
     LonePrimary[] node = new LonePrimary[1];
-    NoSnapshots service =
-        new NoSnapshots() {
-          @Override
-          public int onOperation(Operation operation, MutableDirectBuffer answer) {
-            return 0;
-          }
-
-          @Override
-          public int onQuery(
-              DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
-            node[0].nowNs += 300_000_000;
-            return 0;
-          }
-        };
+    NoSnapshots service = onEachQuery(() -> node[0].nowNs += 300_000_000);
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       node[0] = primary;
       primary.open(5);
@@ -108,6 +85,21 @@ class QueryHandlerTest {
           List.of("QUERY_ANSWERED 5.1", "QUERY_ANSWERED 5.2", "QUERY_ANSWERED 5.1"),
           primary.sent.stream().filter(each -> each.startsWith("QUERY")).toList());
     }
+  }
+
+  private static NoSnapshots onEachQuery(Runnable action) {
+    return new NoSnapshots() {
+      @Override
+      public int onOperation(Operation operation, MutableDirectBuffer answer) {
+        return 0;
+      }
+
+      @Override
+      public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
+        action.run();
+        return 0;
+      }
+    };
   }
 
   private static void name(LonePrimary primary, NameAction action) {

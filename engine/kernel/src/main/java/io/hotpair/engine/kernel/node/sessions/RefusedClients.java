@@ -25,8 +25,8 @@ final class RefusedClients {
   private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
 
   /**
-   * A refusal keeps its place for this long times the number of places. In a crowd, refusals would
-   * otherwise evict each other before any channel has connected.
+   * The minimum age at which a refusal is evicted, divided by the size of the table. In a crowd,
+   * refusals would otherwise evict each other before any channel has connected.
    */
   private static final long EVICTION_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -82,7 +82,7 @@ final class RefusedClients {
     count++;
   }
 
-  /** Returns the index of a free place, or -1 if all refusals are recent. */
+  /** Returns the index of a free entry, or -1 if all refusals are recent. */
   private int makeRoom() {
     int oldest = 0;
     for (int i = 0; i < refusals.length; i++) {

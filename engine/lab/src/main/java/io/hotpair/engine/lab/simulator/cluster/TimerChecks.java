@@ -18,15 +18,12 @@ final class TimerChecks {
   private static final double OVERTAKING_PER_SLOT = 200.0 / 64;
 
   private final int maxOvertaking;
-  private final int ringSize;
-  private long firstRingEnd;
 
   // For each committed record, its timestamp and the number of operations up to it.
   private final LongArrayList timestamps = new LongArrayList();
   private final LongArrayList operations = new LongArrayList();
 
   TimerChecks(int ringSize) {
-    this.ringSize = ringSize;
     maxOvertaking = (int) (OVERTAKING_PER_SLOT * ringSize);
   }
 
@@ -39,12 +36,7 @@ final class TimerChecks {
     }
     long before = operations.isEmpty() ? 0 : operations.getLong(operations.size() - 1);
     timestamps.addLong(record.timestampNs());
-    if (record.kind() == RecordKind.EPOCH_START) {
-      firstRingEnd = record.sequence() + ringSize;
-    }
-    // A new primary's empty ring takes the operations that have waited for it, as the timers have.
-    boolean isCounted = record.kind() == RecordKind.OPERATION && record.sequence() > firstRingEnd;
-    operations.addLong(before + (isCounted ? 1 : 0));
+    operations.addLong(before + (record.kind() == RecordKind.OPERATION ? 1 : 0));
     long scheduledAt =
         record.kind() == RecordKind.TIMER
             ? SimTimers.scheduledAt(RecordNumbers.storedTimerId(record))
